@@ -60,7 +60,6 @@ type PlanText = {
 	readonly helm?: HelmText;
 };
 
-/** Text for a plan that runs Helm. */
 export type HelmText = {
 	readonly step: string;
 	readonly progress: string;

@@ -75,15 +75,6 @@ export const definePolicyFlags = (operation: PolicyOperation): readonly Flag[] =
 
 const switches = ['waitForJobs', 'noHooks', 'cleanupOnFail', 'forceConflicts', 'skipCrds'] as const;
 
-const parseHistoryMax = (text: string): Result<number> =>
-	/^\d{1,6}$/u.test(text)
-		? ok(Number(text))
-		: fail(
-				'usage',
-				`--history-max: "${text}" is not a valid number of revisions.`,
-				'Pass the number of revisions to keep, or 0 to keep all.',
-			);
-
 /**
  * Parses the flags from `definePolicyFlags`, omitting those that were not passed. Returns a `usage` error for an invalid
  * number, or for `--wait-for-jobs` with `hookOnly`, which Helm silently ignores.
@@ -93,9 +84,13 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 	const isGiven = (name: keyof typeof policyFlagNames): boolean =>
 		supportedSettings.includes(name) && flags.given(policyFlagNames[name].slice(2));
 	const isEnabled = (name: keyof typeof policyFlagNames): boolean => flags.isSet(policyFlagNames[name].slice(2));
-	const historyMax = isGiven('historyMax') ? parseHistoryMax(flags.text('history-max')!) : null;
-	if (historyMax !== null && !historyMax.ok) {
-		return historyMax;
+	const historyMax = isGiven('historyMax') ? flags.text('history-max') : null;
+	if (historyMax !== null && !/^\d{1,6}$/u.test(historyMax)) {
+		return fail(
+			'usage',
+			`--history-max: "${historyMax}" is not a valid number of revisions.`,
+			'Pass the number of revisions to keep, or 0 to keep all.',
+		);
 	}
 
 	const wait = waitStrategies.find(strategy => strategy === flags.text('wait'));
@@ -112,7 +107,7 @@ export const parsePolicyFlags = (operation: PolicyOperation, flags: FlagValues):
 		...(isGiven('timeout') && {timeout: flags.number('timeout')!}),
 		...(wait !== undefined && {wait}),
 		...(isGiven('readinessTimeout') && {readinessTimeout: flags.number('readiness-timeout')!}),
-		...(historyMax !== null && {historyMax: historyMax.value}),
+		...(historyMax !== null && {historyMax: Number(historyMax)}),
 		...Object.fromEntries(switches.filter(name => isGiven(name)).map(name => [name, isEnabled(name)])),
 		...(onFailure !== undefined && {onFailure}),
 	});

@@ -2,8 +2,8 @@
 import {quoteCommand} from '../helm/command.ts';
 import {recordObservation} from '../session/failing-revisions.ts';
 import type {Session} from '../session/types.ts';
-import {drainSteps, mapPartials, type AsyncTask} from '../shared/progress.ts';
-import {fail, ok} from '../shared/result.ts';
+import {drainSteps, type AsyncTask, neverAborted} from '../shared/progress.ts';
+import {ok} from '../shared/result.ts';
 import {formatDuration} from '../shared/time.ts';
 import {collectReleaseFacts} from '../triage/pipeline.ts';
 import {triage} from '../triage/evaluate.ts';
@@ -11,7 +11,6 @@ import {findRevisionFailure, listProblems} from '../triage/verdict.ts';
 import type {ActionOutcome, ActionRequest} from './action.ts';
 import {diagnoseRelease} from './diagnose.ts';
 import {resumesFlux} from './plan/flux-steps.ts';
-import {completeCommands} from './plan/commands.ts';
 import type {Plan} from './plan/types.ts';
 import {hasControllers, readPodProgress} from './execute/pods.ts';
 import {assessRecovery, describeWorkloads} from './recovery/evaluate.ts';
@@ -31,12 +30,11 @@ type Observation = {readonly sample: Sample | null; readonly assessment: Assessm
 
 /** The reads ignore Ctrl-C, so that a stopped watch still reports the current state. */
 async function observeOnce(session: Session, plan: Plan, expectation: Expectation): Promise<Observation> {
-	const {signal} = new AbortController();
 	const {namespace, name} = plan.release;
-	const pods = (await hasControllers(session)) ? await readPodProgress(session, plan, signal) : null;
+	const pods = (await hasControllers(session)) ? await readPodProgress(session, plan, neverAborted) : null;
 	// --client-dead was about the old lock, not about a deploy that has started since.
 	const read = await drainSteps(
-		collectReleaseFacts({...session, clientDead: null}, {namespace, name, live: true}, signal),
+		collectReleaseFacts({...session, clientDead: null}, {namespace, name, live: true}, neverAborted),
 	);
 	if (!read.ok) {
 		const reason = `the release could not be read. ${read.problem.message}`;
@@ -69,7 +67,7 @@ async function findNextCommand(
 				diagnoseRelease(
 					{...session, readOnly: true, clientDead: null},
 					{namespace, name, live: true, plans: 'recommended'},
-					new AbortController().signal,
+					neverAborted,
 				),
 			)
 		: null;
@@ -205,16 +203,9 @@ export async function* executeAndRecheck<T extends BaseOutcome>(
 	execution: AsyncTask<T>,
 	signal: AbortSignal,
 ): AsyncTask<T> {
-	let running = null as Plan | null;
-	const result = yield* mapPartials(execution, outcome => {
-		running = outcome.plan;
-		return outcome;
-	});
+	const result = yield* execution;
 	if (!result.ok) {
-		const {code, message, hint} = result.problem;
-		return running === null
-			? result
-			: fail(code, completeCommands(running, message), hint && completeCommands(running, hint));
+		return result;
 	}
 
 	const {plan, after} = result.value;

@@ -9,6 +9,7 @@ import {findStartedHooks, isSeriousLoss} from '../triage/queries.ts';
 import {getCommandName, listArguments} from '../triage/request.ts';
 import type {Option, Risk, Triage} from '../triage/types.ts';
 import {getBlockerKind} from './plan/blocker.ts';
+import {isAwaitedHook} from './plan/hooks.ts';
 import type {Plan, PlanRisk, RiskReason} from './plan/types.ts';
 import type {RequestArguments} from './request-arguments.ts';
 
@@ -79,7 +80,7 @@ function listWorkingHooks(history: History, revision: Revision) {
 	const events = isInstall ? ['pre-install', 'post-install'] : ['pre-upgrade', 'post-upgrade'];
 	const hooks = getRollbackTarget(revision) === null ? findStartedHooks(history, revision, events) : [];
 	return hooks
-		.filter(({kind}) => kind === 'Job' || kind === 'Pod')
+		.filter(hook => isAwaitedHook(hook))
 		.map(({kind, name, lastRun}) => ({
 			label: `${kind}/${name} (revision ${revision.revision})`,
 			hasSucceeded: lastRun.phase === 'Succeeded',

@@ -32,7 +32,6 @@ export const matchesJournalEntry = (
 	);
 };
 
-/** Whether this entry was written just before Helm started. */
 export const isHelmStartEntry = ({step, result}: JournalEntry): boolean => step === 'run' && result === 'started';
 
 const maxHelmErrorLines = 20;
@@ -211,10 +210,7 @@ export const buildAuditEntries = (entries: readonly JournalEntry[]): readonly Au
 	return auditEntries;
 };
 
-/** The cluster and release to filter the journal by. */
-export type JournalScope = {
-	readonly context: string | null;
-	readonly server: string | null;
+export type JournalScope = Pick<JournalEntry, 'context' | 'server'> & {
 	readonly namespace: string;
 	readonly name: string;
 };

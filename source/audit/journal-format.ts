@@ -50,8 +50,6 @@ export type JournalEntry = {
 /** The `format` of new journal entries. Entries without one are read the same way. */
 export const journalFormat = 'helm-triage/journal/v1';
 
-const nullableEntryFields = ['context', 'server', 'person', 'release', 'digest', 'step', 'reason'] as const;
-
 const textOrNull = (value: JsonValue | undefined): string | null => (typeof value === 'string' ? value : null);
 
 const isTextList = (value: JsonValue | undefined): boolean =>
@@ -87,21 +85,17 @@ const parseJournalLine = (line: string): JournalEntry | null => {
 		return null;
 	}
 
-	const {time, action, result} = value as {readonly time: string; readonly action: string; readonly result: string};
-	const [context, server, user, release, digest, step, reason] = nullableEntryFields.map(field =>
-		textOrNull((value as Readonly<Record<string, JsonValue>>)[field]),
-	);
 	return {
-		time,
-		context: context!,
-		server: server!,
-		person: user!,
-		release: release!,
-		action,
-		digest: digest!,
-		step: step!,
-		result,
-		reason: reason!,
+		time: value['time'],
+		context: textOrNull(value['context']),
+		server: textOrNull(value['server']),
+		person: textOrNull(value['person']),
+		release: textOrNull(value['release']),
+		action: value['action'],
+		digest: textOrNull(value['digest']),
+		step: textOrNull(value['step']),
+		result: value['result'],
+		reason: textOrNull(value['reason']),
 		...(isList(details) && {details: details.filter(detail => typeof detail === 'string')}),
 		...(typeof verdict === 'string' && {verdict}),
 		...(typeof kubernetesReason === 'string' && {kubernetesReason}),

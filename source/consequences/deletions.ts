@@ -1,7 +1,8 @@
 /** Follows deletions through the garbage collector and the StatefulSet and namespace controllers. */
+import {listEdges} from '../graph/graph.ts';
 import {findOwner} from '../graph/owners.ts';
 import {listDirectDependents} from '../graph/queries.ts';
-import {getAnnotations, getName, getNamespace, getUid, listAt, textAt} from '../kubernetes/fields.ts';
+import {getAnnotations, getName, getNamespace, getUid, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus} from '../kubernetes/object-fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getOrdinal} from '../kubernetes/workloads.ts';
@@ -181,7 +182,7 @@ export function describeOrphans(changes: readonly ResourceChange[], lookup: Rela
 
 		const owned = namespacedDependentTypes
 			.flatMap(type => lookup({...type, namespace: getNamespace(owner)}) ?? [])
-			.filter(object => listAt(object, 'metadata.ownerReferences').some(({uid}) => uid === getUid(owner)));
+			.filter(object => listEdges(object, 'owner').some(({source}) => source['uid'] === getUid(owner)));
 		return owned.map(object => {
 			const message = `${formatWorkload(object)} stays, but ${formatWorkload(owner)} is no longer its owner (ownerReferences).`;
 			return describeEffect(object, 'orphaned', 'note', message);

@@ -9,7 +9,7 @@ import type {Deletion} from './deletions.ts';
 import {describeEffect, getGroupKind, listOwnedPods} from './lookup.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
-const countReadyPods = (workload: ApiObject): number =>
+export const countReadyPods = (workload: ApiObject): number =>
 	getIntegerField(getResourceStatus(workload), workload['kind'] === 'DaemonSet' ? 'numberReady' : 'readyReplicas') ??
 	0;
 

@@ -2,7 +2,7 @@ import {listClaimNames, listClaimPrefixes} from '../graph/claims.ts';
 import {getFinalizers, getName, getNamespace, getUid, textAt} from '../kubernetes/fields.ts';
 import {formatWorkload} from '../kubernetes/workloads.ts';
 import type {History} from '../release/history/types.ts';
-import {formatCount, joinWithAnd} from '../shared/format.ts';
+import {formatCount, joinWithAnd, compact} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
 import {describeOverwrittenData, describeUnrecordedKeys, listUnrecordedKeys} from './config-data.ts';
 import {describeCrdChanges} from './crds/predict.ts';
@@ -140,12 +140,11 @@ const describeUnknownDependents = (object: ApiObject, lookup: RelatedLookup): re
 	const graph = buildOwnerGraph([object, ...(claims ?? [])], lookup);
 	const hasUnknownOwner = (claim: ApiObject): boolean =>
 		graph.edgesFrom(claim, 'owner').some(({state}) => state === 'unknown');
-	return [
-		...((claims?.some(claim => hasUnknownOwner(claim)) ?? true)
-			? [`whether ${label} owns claims. They or their owners could not be read`]
-			: []),
-		...(finalizers.length > 0 ? [`what the controller of ${label} deletes for ${joinWithAnd(finalizers)}`] : []),
-	].map(subject => describeEffect(object, 'dependent', 'unknown', `Not checked: ${subject}.`));
+	return compact([
+		(claims?.some(claim => hasUnknownOwner(claim)) ?? true) &&
+			`whether ${label} owns claims. They or their owners could not be read`,
+		finalizers.length > 0 && `what the controller of ${label} deletes for ${joinWithAnd(finalizers)}`,
+	]).map(subject => describeEffect(object, 'dependent', 'unknown', `Not checked: ${subject}.`));
 };
 
 /** The next step waits until the resource is gone. */

@@ -1,6 +1,6 @@
 /** Argo CD renders charts and applies the result, so its applications have workloads but no Helm records. */
 import {getAnnotations, getLabels, getName, listAt, textAt} from '../kubernetes/fields.ts';
-import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
+import {formatCount, normalizeStatusMessage, compact} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
 import {createReader, type GitOpsSession, type OptionalKindReader} from './reader.ts';
 import type {ArgoApplication} from './types.ts';
@@ -86,17 +86,14 @@ export const formatApplicationStatus = ({live}: ArgoApplication): string =>
 
 export function listApplicationErrors({live}: ArgoApplication): readonly string[] {
 	const health = textAt(live, 'status.health.status') ?? '';
-	return [
+	return compact([
 		...listAt(live, 'status.conditions')
 			.filter(condition => textAt(condition, 'type')?.endsWith('Error') === true)
 			.map(condition => `${textAt(condition, 'type')}: ${textAt(condition, 'message') ?? ''}`),
-		...(['Failed', 'Error'].includes(textAt(live, 'status.operationState.phase') ?? '')
-			? [`the last sync failed: ${textAt(live, 'status.operationState.message') ?? ''}`]
-			: []),
-		...(['Degraded', 'Missing'].includes(health)
-			? [textAt(live, 'status.health.message') ?? `health is ${health}`]
-			: []),
-	].map(message => normalizeStatusMessage(message));
+		['Failed', 'Error'].includes(textAt(live, 'status.operationState.phase') ?? '') &&
+			`the last sync failed: ${textAt(live, 'status.operationState.message') ?? ''}`,
+		['Degraded', 'Missing'].includes(health) && (textAt(live, 'status.health.message') ?? `health is ${health}`),
+	]).map(message => normalizeStatusMessage(message));
 }
 
 const maxNamedApplications = 5;

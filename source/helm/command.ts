@@ -1,3 +1,4 @@
+import {compact} from '../shared/format.ts';
 import {formatGoDuration} from '../shared/time.ts';
 import {defaultPolicyValues, type PolicyValues} from './options.ts';
 import type {HelmBinary} from './types.ts';
@@ -38,7 +39,6 @@ export const quoteCommand = (command: readonly string[]): string =>
 		})
 		.join(' ');
 
-/** The release and cluster that a Helm command operates on. */
 export type CommandTarget = {
 	/** Null if Helm was not found. The command then uses `helm` with flags that both Helm 3 and 4 accept. */
 	readonly helm: HelmBinary | null;
@@ -105,13 +105,13 @@ export const buildWaitFlags = (
 	}
 
 	const strategy = wait === 'ordered' && helm?.orderedWait !== true ? 'watcher' : wait;
-	return [
+	return compact([
 		isHelmAtLeast(helm, 4, 0) ? `--wait=${strategy}` : '--wait',
-		...(strategy === 'ordered' && helm?.readinessTimeout === true
-			? [`--readiness-timeout=${formatGoDuration(Math.min(readinessTimeout, timeout))}`]
-			: []),
-		...(waitForJobs ? ['--wait-for-jobs'] : []),
-	];
+		strategy === 'ordered' &&
+			helm?.readinessTimeout === true &&
+			`--readiness-timeout=${formatGoDuration(Math.min(readinessTimeout, timeout))}`,
+		waitForJobs && '--wait-for-jobs',
+	]);
 };
 
 const buildApplyFlags = (helm: HelmBinary | null, policy: PolicyValues): readonly string[] => [
@@ -176,7 +176,6 @@ export const buildHelmUninstallCommand = ({policy, keepHistory, ...target}: Helm
 	buildTimeoutFlag(policy),
 ];
 
-/** The release that a suggested `helm-triage` command operates on. */
 export type TriageCommandTarget = Pick<CommandTarget, 'release' | 'namespace'> & {
 	/** Flags that select the cluster or input files, excluding the namespace. */
 	readonly connectionFlags: readonly string[];

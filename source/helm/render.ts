@@ -55,7 +55,11 @@ export const captureHelm = async (
 	const message =
 		/^Error: (?:(?:UPGRADE|INSTALLATION) FAILED: )?(?<text>.+)/msu.exec(result.stderr)?.groups?.['text'] ??
 		`${result.stderr} (exit status ${result.exitCode ?? result.signal ?? result.code})`;
-	return fail(classifyHelmError(message), `Helm failed: ${message.trim()}`);
+	const helmError = message.trim();
+	return {
+		ok: false,
+		problem: {code: classifyHelmError(helmError), message: `Helm failed: ${helmError}`, hint: null, helmError},
+	};
 };
 
 /** Runs `helm template` on a chart's path or files, without a cluster. */

@@ -1,6 +1,6 @@
 import {rm} from 'node:fs/promises';
 import process from 'node:process';
-import {execa} from 'execa';
+import {execa, type Result as ExecaResult} from 'execa';
 import {describeFileError} from '../shared/files.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {isSupportedHelmVersion, locateHelm, parseHelmVersion, type HelmLocation} from './binary.ts';
@@ -34,7 +34,7 @@ const signalGroup = (pid: number, signal: NodeJS.Signals): void => {
  * Sends SIGINT to a detached process, then SIGTERM and SIGKILL after one grace period each.
  * Returns a function that cancels the remaining signals. Call it when the process exits.
  */
-const interruptProcess = (pid: number, gracePeriodMs: number = signalGracePeriodMs): (() => void) => {
+const interruptProcess = (pid: number, gracePeriodMs = signalGracePeriodMs): (() => void) => {
 	const timers = [
 		setTimeout(signalGroup, gracePeriodMs, pid, 'SIGTERM'),
 		setTimeout(signalGroup, 2 * gracePeriodMs, pid, 'SIGKILL'),
@@ -74,13 +74,11 @@ const buildRunEnvironment = (base: Readonly<Record<string, string>>): Record<str
 	NO_COLOR: '1',
 });
 
-type VersionCommandResult = {
-	readonly timedOut: boolean;
-	readonly exitCode?: number | undefined;
-	readonly code?: string | undefined;
-};
-
-const describeVersionFailure = ({timedOut, exitCode, code}: VersionCommandResult): string => {
+const describeVersionFailure = ({
+	timedOut,
+	exitCode,
+	code,
+}: Pick<ExecaResult, 'timedOut' | 'exitCode' | 'code'>): string => {
 	if (timedOut) {
 		return `did not respond within ${versionTimeoutMs / 1000} s`;
 	}
@@ -176,10 +174,7 @@ async function* runHelm(
 	let hasExited = false;
 	let cancelEscalation: (() => void) | null = null;
 	const onAbort = (): void => {
-		cancelEscalation ??=
-			child.pid === undefined
-				? null
-				: interruptProcess(child.pid, options.signalGracePeriodMs ?? signalGracePeriodMs);
+		cancelEscalation ??= child.pid === undefined ? null : interruptProcess(child.pid, options.signalGracePeriodMs);
 	};
 
 	try {

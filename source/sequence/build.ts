@@ -2,7 +2,7 @@ import {listKnownKinds, type KindScope} from '../manifest/address.ts';
 import {sortForInstall, sortForUninstall} from '../manifest/install-order.ts';
 import {getDocumentAddress, getUninstallPolicy, isHook} from '../manifest/objects.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
-import {chainComparisons, compareText} from '../shared/format.ts';
+import {chainComparisons, compareText, compact} from '../shared/format.ts';
 import {hasSequencingAnnotation} from './annotations.ts';
 import {parseReadiness} from './readiness.ts';
 import {batchCharts, declaresSubchartOrder} from './subcharts.ts';
@@ -122,7 +122,7 @@ export const buildSequence = (input: SequenceInput): Sequence => {
 		.filter(({objects}) => objects.length > 0);
 	const otherHooks = resources.filter(({hook}) => hook?.events.every(event => !event.endsWith(`-${operation}`)));
 	const list = (items: readonly Resource[]): string => items.map(({label}) => label).join(', ');
-	const notes = [
+	const notes = compact([
 		sequenced
 			? 'No released Helm implements this order (HIP-0025).'
 			: 'Not sequenced: Helm goes kind by kind and does not wait in between.',
@@ -135,6 +135,6 @@ export const buildSequence = (input: SequenceInput): Sequence => {
 				: 'The dependencies are invalid, so a sequencing Helm would reject this chart.'),
 		kept.length > 0 && `Not deleted because of helm.sh/resource-policy: ${list(kept)}.`,
 		otherHooks.length > 0 && `Hooks that do not run on ${operation}: ${list(otherHooks)}.`,
-	].filter(note => note !== false);
+	]);
 	return {sequenced, operation, batches, problems, notes};
 };

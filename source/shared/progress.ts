@@ -68,3 +68,6 @@ export const drainSteps = async <S, T>(steps: AsyncGenerator<S, T, void>, onStep
 		onStep?.(step.value);
 	}
 };
+
+/** For work that must finish although the user has interrupted the command. */
+export const neverAborted: AbortSignal = new AbortController().signal;

@@ -52,6 +52,8 @@ export type AppError = {
 	readonly message: string;
 	/** The suggested next step, if there is one. */
 	readonly hint: string | null;
+	/** The unredacted error of Helm, if `message` quotes one. */
+	readonly helmError?: string;
 };
 
 /** Expected failures are returned as values. Exceptions are reserved for bugs. */

@@ -2,7 +2,7 @@
 import type {Release} from '../helm/types.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import {lookupField} from '../shared/field-path.ts';
-import {joinWithAnd} from '../shared/format.ts';
+import {joinWithAnd, compact} from '../shared/format.ts';
 import type {JsonValue, Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createExperiment, perturb, type Experiment, type Outcome, type RenderSession} from './experiment.ts';
@@ -163,13 +163,10 @@ export async function checkValues(
 			: [];
 	return {
 		ignored: await findLostEffects(session, subject, reportable, signal),
-		notChecked: [
+		notChecked: compact([
 			...new Set(notChecked),
-			...(missing.length === 0
-				? []
-				: [
-						`values for ${joinWithAnd(missing)} were only compared with the defaults: Helm does not store subcharts`,
-					]),
-		],
+			missing.length > 0 &&
+				`values for ${joinWithAnd(missing)} were only compared with the defaults: Helm does not store subcharts`,
+		]),
 	};
 }

@@ -10,7 +10,7 @@ import {readChartFiles} from '../release/record/chart-files.ts';
 import {scanManifestKinds} from '../manifest/objects.ts';
 import type {Redactor} from '../redact/types.ts';
 import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
-import {fail, ok, type Result} from '../shared/result.ts';
+import {fail, ok, type Result, type AppError} from '../shared/result.ts';
 import {prepareForTemplate, rebuildChart, shiftChartClock, stubSubcharts} from './chart.ts';
 import {containsField, joinManifests, listChangedFields, type RenderedChange} from './fields.ts';
 import {formatValuePath, listLeaves, readStoredValues, type Assignment} from './paths.ts';
@@ -190,9 +190,9 @@ export function createExperiment(
 		return rendered;
 	};
 
-	const describeError = (message: string, values: Mapping): string =>
-		maskQuotedSecrets(message, session.redactor, values, stored)
-			.replaceAll(/^Helm failed: |\s*Use --debug.*/gu, '')
+	const describeError = ({message, helmError = message}: AppError, values: Mapping): string =>
+		maskQuotedSecrets(helmError, session.redactor, values, stored)
+			.replaceAll(/\s*Use --debug.*/gu, '')
 			.replaceAll(/\s+/gu, ' ');
 
 	const run: Experiment = async (values, {ignoresCopies = false, validates = false, assignments = []} = {}) => {
@@ -204,7 +204,7 @@ export function createExperiment(
 				code,
 				needsLibrary
 					? 'the chart needs templates from a subchart, which Helm does not store'
-					: describeError(message, stored),
+					: describeError(baseline.problem, stored),
 			);
 		}
 
@@ -214,7 +214,7 @@ export function createExperiment(
 		const changed = await renderer!(values, validates ? 'validated' : 'plain', integers);
 		if (!changed.ok) {
 			return changed.problem.code === 'usage'
-				? ok({fields: [], error: describeError(changed.problem.message, values), mayHideEffect: false})
+				? ok({fields: [], error: describeError(changed.problem, values), mayHideEffect: false})
 				: changed;
 		}
 

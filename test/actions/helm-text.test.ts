@@ -1,8 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {describeHelmRun} from '../../source/actions/registry.ts';
-import {buildRollbackPlan} from '../../source/actions/rollback/plan.ts';
 import {buildApplyFacts, buildTestHistory} from './plan/release.ts';
 import {buildTestUninstallPlan} from './uninstall/facts.ts';
+import {buildRollbackPlan} from './rollback/setup.ts';
 
 const history = buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'failed'});
 

@@ -3,7 +3,7 @@ import {getTargetNamespace} from '../../release/history/identity.ts';
 import {findSameNameReleases, suggestNamespaces} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
-import {formatCount} from '../../shared/format.ts';
+import {formatCount, compact} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, notRequested, ok, type Result} from '../../shared/result.ts';
 import {createEmptyHistory} from '../../triage/pipeline.ts';
@@ -25,7 +25,7 @@ type AdoptInput = PlanTarget & AdoptOptions & {readonly sources: AdoptSources};
  * Plans adding or removing Helm ownership metadata, based on the release records and live resources. Makes no changes.
  */
 export async function* planAdopt(session: Session, input: AdoptInput, signal: AbortSignal): AsyncTask<AdoptPlan> {
-	const {namespace, name, direction, keep, sources, acknowledge} = input;
+	const {namespace, name, sources} = input;
 	const cachedSession = openPlanningSession(session);
 	const read = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
 	// A missing release is not an error, because resources can be adopted before the first install.
@@ -48,30 +48,15 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 		signal,
 	);
 	const {clientDead, connectionFlags} = session;
-	const facts = {
-		history,
-		owners,
-		gitops,
-		lock,
-		direction,
-		keep,
-		objects: objects.objects,
-		uncheckedNamespaces: objects.uncheckedNamespaces,
-		remarks: [
-			...(otherNamespaces.length === 0 ? [] : [suggestNamespaces(name, otherNamespaces)]),
-			...(objects.missing === 0
-				? []
-				: [
-						`${formatCount(objects.missing, 'resource')} in the manifest ` +
-							`${objects.missing === 1 ? 'does' : 'do'} not exist yet. ` +
-							`Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`,
-					]),
-			...sources.remarks,
-		],
-		clientDead,
-		connectionFlags,
-		acknowledge,
-	};
+	const remarks = compact([
+		otherNamespaces.length > 0 && suggestNamespaces(name, otherNamespaces),
+		objects.missing > 0 &&
+			`${formatCount(objects.missing, 'resource')} in the manifest ` +
+				`${objects.missing === 1 ? 'does' : 'do'} not exist yet. ` +
+				`Helm will create ${objects.missing === 1 ? 'it' : 'them'}.`,
+		...sources.remarks,
+	]);
+	const facts = {...input, ...objects, history, owners, gitops, lock, remarks, clientDead, connectionFlags};
 	return planWrites(cachedSession, facts, context => buildAdoptPlan({...facts, ...context}), signal);
 }
 

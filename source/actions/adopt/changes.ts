@@ -8,8 +8,10 @@ import {describeFieldManager, isDisownedOnAdoption} from '../../drift/managed-fi
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {getRawManagedFields} from '../../kubernetes/fields.ts';
 import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
-import type {ManagerReference, ObjectChange, ObjectPatch} from '../../kubernetes/object-patch.ts';
+import type {ManagerReference, ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
+import type {ReleaseAddress} from '../../release/address.ts';
+import {compact} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {buildFieldChange, buildResourcePatch, pinResource} from '../plan/writes.ts';
 import type {AdoptOptions, AdoptTarget} from './types.ts';
@@ -53,16 +55,8 @@ export const listRemainingManagers = (live: JsonValue): readonly string[] => {
 					!removed.some(reference => reference.manager === manager && reference.operation === operation))) &&
 			paths().some(([first]) => first !== 'status'),
 	);
-	return new Set(
-		remaining.map(
-			({manager, operation, subresource}) => describeFieldManager({manager, operation, subresource}) ?? manager,
-		),
-	)
-		.values()
-		.toArray();
+	return [...new Set(remaining.map(entry => describeFieldManager(entry) ?? entry.manager))];
 };
-
-type OwningRelease = {readonly name: string; readonly namespace: string};
 
 const getLabelPath = (key: string): readonly string[] => ['metadata', 'labels', key];
 const getAnnotationPath = (key: string): readonly string[] => ['metadata', 'annotations', key];
@@ -70,28 +64,22 @@ const getAnnotationPath = (key: string): readonly string[] => ['metadata', 'anno
 /** The annotation that upgrades and rollbacks check on a live resource before deleting it. */
 const resourcePolicyPath = getAnnotationPath('helm.sh/resource-policy');
 
-const compactChanges = (changes: ReadonlyArray<ObjectChange | null>): readonly ObjectChange[] =>
-	changes.filter(change => change !== null);
+type MetadataEdit = readonly [path: readonly string[], value: string | null];
 
-const addOwnershipMetadata = ({live}: AdoptTarget, {name, namespace}: OwningRelease): readonly ObjectChange[] =>
-	compactChanges([
-		buildFieldChange(live, getLabelPath(managedByLabel), 'Helm'),
-		buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), name),
-		buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), namespace),
-		// What was a hook in an older chart becomes a regular resource.
-		...['hook', 'hook-weight', 'hook-delete-policy'].map(key =>
-			buildFieldChange(live, getAnnotationPath(`helm.sh/${key}`), null),
-		),
-	]);
+const addOwnershipMetadata = ({name, namespace}: ReleaseAddress): readonly MetadataEdit[] => [
+	[getLabelPath(managedByLabel), 'Helm'],
+	[getAnnotationPath(releaseNameAnnotation), name],
+	[getAnnotationPath(releaseNamespaceAnnotation), namespace],
+	// What was a hook in an older chart becomes a regular resource.
+	...['hook', 'hook-weight', 'hook-delete-policy'].map(key => [getAnnotationPath(`helm.sh/${key}`), null] as const),
+];
 
 /** The managed-by label is removed only if its value is `Helm`. */
-const removeOwnershipMetadata = ({live}: AdoptTarget): readonly ObjectChange[] =>
-	compactChanges([
-		readHelmOwnership(live).managedBy === 'Helm'
-			? buildFieldChange(live, getLabelPath(managedByLabel), null)
-			: null,
-		buildFieldChange(live, getAnnotationPath(releaseNameAnnotation), null),
-		buildFieldChange(live, getAnnotationPath(releaseNamespaceAnnotation), null),
+const removeOwnershipMetadata = ({live}: AdoptTarget): readonly MetadataEdit[] =>
+	compact([
+		readHelmOwnership(live).managedBy === 'Helm' && [getLabelPath(managedByLabel), null],
+		[getAnnotationPath(releaseNameAnnotation), null],
+		[getAnnotationPath(releaseNamespaceAnnotation), null],
 	]);
 
 /**
@@ -109,7 +97,7 @@ export const shouldAddKeepPolicy = ({isOfManifest, name}: AdoptTarget, {keep}: A
 export const buildAdoptPatch = (
 	object: AdoptTarget,
 	choice: AdoptOptions,
-	release: OwningRelease,
+	release: ReleaseAddress,
 ): ObjectPatch | null => {
 	const {direction} = choice;
 	const {name, live, owner} = object;
@@ -118,12 +106,11 @@ export const buildAdoptPatch = (
 		return null;
 	}
 
-	const changes = [
-		...(direction === 'adopt' ? addOwnershipMetadata(object, release) : removeOwnershipMetadata(object)),
-		...(shouldAddKeepPolicy(object, choice)
-			? compactChanges([buildFieldChange(live, resourcePolicyPath, 'keep')])
-			: []),
-	];
+	const edits = compact<MetadataEdit>([
+		...(direction === 'adopt' ? addOwnershipMetadata(release) : removeOwnershipMetadata(object)),
+		shouldAddKeepPolicy(object, choice) && [resourcePolicyPath, 'keep'],
+	]);
+	const changes = edits.flatMap(([path, value]) => buildFieldChange(live, path, value) ?? []);
 	const isNewlyAdopted = direction === 'adopt' && owner.kind !== 'this-release';
 	return changes.length === 0
 		? null

@@ -1,14 +1,12 @@
-import {readHelmOwnership} from '../../drift/desired.ts';
 import {findFieldOwner} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
-import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {createFieldChange} from '../../shared/diff/change.ts';
-import {joinWithAnd} from '../../shared/format.ts';
+import {joinWithAnd, compact} from '../../shared/format.ts';
 import {splitJsonPointer} from '../../shared/json-patch.ts';
 import {
 	buildClientDeadNotes,
@@ -16,7 +14,11 @@ import {
 	buildResumeNotes,
 	createBackupStep,
 	createCheckStep,
+	createPlannedResource,
+	summarizeLiveResource,
+	toPlannedField,
 } from '../plan/build.ts';
+import {keepLast} from '../plan/context.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
 import {acknowledgeableBlockerCodes, type Blocker} from '../plan/blocker.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
@@ -27,47 +29,43 @@ import {
 	findAdoptPlanBlockers,
 	findConflictingRelease,
 	findOwnershipChangeBlockers,
-	getResourceDisplayName,
 } from './preflight.ts';
 import type {AdoptFacts, AdoptPlan, AdoptTarget} from './types.ts';
 
-type AdoptCandidate = {readonly object: AdoptTarget; readonly address: string; readonly isWritten: boolean};
+type AdoptDecision = {
+	readonly object: AdoptTarget;
+	readonly address: string;
+	readonly patch: ObjectPatch | null;
+	readonly blockers: readonly Blocker[];
+};
 
-const formatAddressList = (objects: readonly AdoptCandidate[]): string =>
+const formatAddressList = (objects: readonly AdoptDecision[]): string =>
 	joinWithAnd(
 		objects.map(({address}) => address),
 		3,
 	);
 
 /** Warns that Helm can delete a resource once it is adopted. */
-const describeDeletionRisk = (facts: AdoptFacts, written: readonly AdoptCandidate[]): readonly string[] => {
-	const {
-		history: {release},
-	} = facts;
+const describeDeletionRisk = (facts: AdoptFacts, written: readonly AdoptDecision[]): readonly string[] => {
+	const {release} = facts.history;
 	const kept = written.filter(({object}) => shouldAddKeepPolicy(object, facts) || hasLiveKeepPolicy(object.live));
 	const unprotected = written.filter(candidate => !kept.includes(candidate));
-	return [
-		...(unprotected.length === 0
-			? []
-			: [
-					`Once a revision of ${release.name} lists ${formatAddressList(unprotected)}, Helm deletes ` +
-						`${unprotected.length === 1 ? 'it' : 'them'} on uninstall, or on a rollback or upgrade to ` +
-						`a manifest without ${unprotected.length === 1 ? 'it' : 'them'}.`,
-				]),
-		...(kept.length === 0
-			? []
-			: [
-					'helm.sh/resource-policy: keep on a live resource applies to upgrades and rollbacks. ' +
-						`An uninstall deletes ${formatAddressList(kept)} unless the stored manifest also has the ` +
-						`annotation. Add it to the chart, or run \`helm-triage repair ${release.name} --fix keep\` ` +
-						`once a revision lists ${kept.length === 1 ? 'it' : 'them'}.`,
-				]),
-	];
+	return compact([
+		unprotected.length > 0 &&
+			`Once a revision of ${release.name} lists ${formatAddressList(unprotected)}, Helm deletes ` +
+				`${unprotected.length === 1 ? 'it' : 'them'} on uninstall, or on a rollback or upgrade to ` +
+				`a manifest without ${unprotected.length === 1 ? 'it' : 'them'}.`,
+		kept.length > 0 &&
+			'helm.sh/resource-policy: keep on a live resource applies to upgrades and rollbacks. ' +
+				`An uninstall deletes ${formatAddressList(kept)} unless the stored manifest also has the ` +
+				`annotation. Add it to the chart, or run \`helm-triage repair ${release.name} --fix keep\` ` +
+				`once a revision lists ${kept.length === 1 ? 'it' : 'them'}.`,
+	]);
 };
 
 const describeNextUpgrade = (
 	{history: {release}}: AdoptFacts,
-	written: readonly AdoptCandidate[],
+	written: readonly AdoptDecision[],
 ): readonly string[] => {
 	const withOtherManagers = written
 		.map(({object, address}) => ({address, holders: listRemainingManagers(object.live)}))
@@ -84,7 +82,7 @@ const describeNextUpgrade = (
 };
 
 /** A deleted or uninstalled release can be restored and reclaim its resources. */
-const describeFormerOwners = (written: readonly AdoptCandidate[]): readonly string[] =>
+const describeFormerOwners = (written: readonly AdoptDecision[]): readonly string[] =>
 	written.flatMap(({object: {marked: annotatedRelease}, address}) =>
 		annotatedRelease?.state === 'uninstalled'
 			? [
@@ -101,19 +99,18 @@ const describeFormerOwners = (written: readonly AdoptCandidate[]): readonly stri
 
 const describeDetachEffects = (
 	{history: {release}, keep}: AdoptFacts,
-	written: readonly AdoptCandidate[],
-): readonly string[] => [
-	`${release.name} will no longer own ${formatAddressList(written)}. ` +
-		`An upgrade that includes ${written.length === 1 ? 'it' : 'them'} fails with "invalid ownership metadata" ` +
-		`unless the deployed revision already lists ${written.length === 1 ? 'it' : 'them'}.`,
-	...(keep
-		? ['helm.sh/resource-policy: keep stays on the resource but has no effect while no release owns it.']
-		: []),
-];
+	written: readonly AdoptDecision[],
+): readonly string[] =>
+	compact([
+		`${release.name} will no longer own ${formatAddressList(written)}. ` +
+			`An upgrade that includes ${written.length === 1 ? 'it' : 'them'} fails with "invalid ownership metadata" ` +
+			`unless the deployed revision already lists ${written.length === 1 ? 'it' : 'them'}.`,
+		keep && 'helm.sh/resource-policy: keep stays on the resource but has no effect while no release owns it.',
+	]);
 
 /** Returns informational notes, which never block the plan. */
-const buildAdoptNotes = (facts: AdoptFacts, candidates: readonly AdoptCandidate[]): readonly string[] => {
-	const written = candidates.filter(({isWritten}) => isWritten);
+const buildAdoptNotes = (facts: AdoptFacts, candidates: readonly AdoptDecision[]): readonly string[] => {
+	const written = candidates.filter(({patch}) => patch !== null);
 	const newlyAdopted = written.filter(({object}) => object.owner.kind !== 'this-release');
 	const transferNotes =
 		facts.direction === 'adopt'
@@ -144,13 +141,14 @@ const buildAdoptNotes = (facts: AdoptFacts, candidates: readonly AdoptCandidate[
 
 const listPatchedFields = ({live}: AdoptTarget, patch: ObjectPatch): readonly PlannedField[] => {
 	const entries = readManagedFields(live);
-	return patch.changes.map(({pointer, from, to}) => ({
-		...createFieldChange(splitJsonPointer(pointer), from, to),
-		outcome: 'restored',
-		reason: '',
-		owner: from === null ? null : findFieldOwner(entries, splitJsonPointer(pointer)),
-		taken: false,
-	}));
+	return patch.changes.map(({pointer, from, to}) => {
+		const path = splitJsonPointer(pointer);
+		return toPlannedField(
+			createFieldChange(path, from, to),
+			'',
+			from === null ? null : findFieldOwner(entries, path),
+		);
+	});
 };
 
 const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHere}: AdoptTarget): string => {
@@ -195,59 +193,32 @@ const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHer
 	}
 };
 
-/**
- * `blocker` is a blocker on this resource that cannot be acknowledged. If it is set, the resource is shown as rejected.
- */
-const buildAdoptedResource = (
-	object: AdoptTarget,
-	address: string,
-	patch: ObjectPatch | null,
-	blocker: Blocker | null,
-): PlannedObject => {
-	const {name, live} = object;
-	const {release, namespace} = readHelmOwnership(live);
-	return {
-		address,
-		apiVersion: name?.apiVersion ?? '',
-		kind: name?.kind ?? '',
-		change: blocker !== null || live === null ? 'unknown' : patch === null ? 'same' : 'patch',
-		why: describeOwnership(object),
-		fields: patch === null || blocker !== null ? [] : listPatchedFields(object, patch),
-		refusal: blocker === null ? null : {code: 'refused', message: blocker.message},
-		owner: release === null ? null : `${namespace ?? ''}/${release}`,
-		uid: getUid(live),
-		live,
-		wanted: null,
-	};
-};
+const findFatalBlocker = (blockers: readonly Blocker[]): Blocker | undefined =>
+	blockers.find(({code}) => !acknowledgeableBlockerCodes.has(code));
 
-type AdoptDecision = {
-	readonly object: AdoptTarget;
-	readonly address: string;
-	readonly patch: ObjectPatch | null;
-	readonly blockers: readonly Blocker[];
-};
+function buildAdoptedResource({object, address, patch, blockers}: AdoptDecision): PlannedObject {
+	const {name, live, text} = object;
+	const blocker = findFatalBlocker(blockers);
+	return createPlannedResource(
+		{apiVersion: '', kind: '', namespace: null, name: text, ...name, address},
+		{
+			change: blocker !== undefined || live === null ? 'unknown' : patch === null ? 'same' : 'patch',
+			why: describeOwnership(object),
+			fields: patch === null ? [] : listPatchedFields(object, patch),
+			refusal: blocker === undefined ? null : {code: 'refused', message: blocker.message},
+			...summarizeLiveResource(live, {namespace: ''}),
+		},
+	);
+}
 
-const decideAdoption = (object: AdoptTarget, facts: AdoptFacts): AdoptDecision => {
-	const {
-		history: {release},
-		cluster,
-	} = facts;
-	const address = getResourceDisplayName(object, object.name === null ? null : formatResourceAddress(object.name));
+function decideAdoption(object: AdoptTarget, facts: AdoptFacts): AdoptDecision {
+	const {release} = facts.history;
+	const owner = {name: release.name, namespace: getTargetNamespace(release) ?? facts.cluster.namespace};
+	const address = object.name === null ? object.text : formatResourceAddress(object.name);
 	const blockers = findOwnershipChangeBlockers(object, facts, address);
-	const isBlocked = blockers.some(({code}) => !acknowledgeableBlockerCodes.has(code));
-	return {
-		object,
-		address,
-		patch: isBlocked
-			? null
-			: buildAdoptPatch(object, facts, {
-					name: release.name,
-					namespace: getTargetNamespace(release) ?? cluster.namespace,
-				}),
-		blockers,
-	};
-};
+	const patch = findFatalBlocker(blockers) === undefined ? buildAdoptPatch(object, facts, owner) : null;
+	return {object, address, patch, blockers};
+}
 
 const buildAdoptStep = (
 	{address, patch}: AdoptDecision & {readonly patch: ObjectPatch},
@@ -256,24 +227,15 @@ const buildAdoptStep = (
 	const isAdopting = direction === 'adopt';
 	const changesOwner = patch.changes.some(({pointer}) => pointer.includes('meta.helm.sh'));
 	const removedManagers = [...new Set(patch.disowned.map(({manager}) => manager))];
+	const [title, effect] = isAdopting
+		? changesOwner
+			? [`adopt ${address}`, `Helm treats it as owned by ${release.name}`]
+			: [`update the metadata of ${address}`, 'sets its ownership label and resource policy']
+		: [`detach ${address}`, `Helm no longer treats it as owned by ${release.name}`];
+	const removal = `removes ${removedManagers.join(' and ')} from managedFields so that the next upgrade can change those fields`;
 	return createWriteStep(patch, {
-		title: isAdopting
-			? changesOwner
-				? `adopt ${address}`
-				: `update the metadata of ${address}`
-			: `detach ${address}`,
-		effect: [
-			isAdopting
-				? changesOwner
-					? `Helm treats it as owned by ${release.name}; only metadata changes`
-					: 'sets its ownership label and resource policy; only metadata changes'
-				: `Helm no longer treats it as owned by ${release.name}; only metadata changes`,
-			...(removedManagers.length === 0
-				? []
-				: [
-						`removes ${removedManagers.join(' and ')} from managedFields so that the next upgrade can change those fields`,
-					]),
-		].join('; '),
+		title,
+		effect: compact([effect, 'only metadata changes', removedManagers.length > 0 && removal]).join('; '),
 		precondition:
 			'the resource still has the planned UID and field values; otherwise the API server rejects the write',
 		reverse: 'helm-triage undo restores the old values unless a newer revision exists',
@@ -301,19 +263,15 @@ const buildAdoptSteps = (decisions: readonly AdoptDecision[], facts: AdoptFacts)
 			];
 };
 
-const deduplicateResources = (objects: readonly AdoptTarget[]): readonly AdoptTarget[] =>
-	new Map(
-		objects.map(object => [object.name === null ? `"${object.text}` : formatResourceAddress(object.name), object]),
-	)
-		.values()
-		.toArray();
-
 /**
  * Builds the plan that adds or removes Helm ownership metadata, listing each resource's owner and changed fields.
  * One ineligible resource blocks the whole plan, so the user never gets only part of what they previewed.
  */
 export const buildAdoptPlan = (facts: AdoptFacts): AdoptPlan => {
-	const decisions = deduplicateResources(facts.objects).map(object => decideAdoption(object, facts));
+	const unique = keepLast(facts.objects, ({name, text}) =>
+		name === null ? `"${text}` : formatResourceAddress(name),
+	);
+	const decisions = unique.map(object => decideAdoption(object, facts));
 	const blocked = decisions.filter(({patch, blockers}) => patch === null && blockers.length > 0);
 	const blockers: readonly Blocker[] = [
 		...findAdoptPlanBlockers(facts, decisions.filter(({patch}) => patch !== null).length, blocked.length),
@@ -325,17 +283,7 @@ export const buildAdoptPlan = (facts: AdoptFacts): AdoptPlan => {
 		from: getLastRevision(facts.history)?.revision ?? null,
 		steps: buildAdoptSteps(decisions, facts),
 		blockers,
-		notes: buildAdoptNotes(
-			facts,
-			decisions.map(({object, address, patch}) => ({object, address, isWritten: patch !== null})),
-		),
-		objects: decisions.map(({object, address, patch, blockers: resourceBlockers}) =>
-			buildAdoptedResource(
-				object,
-				address,
-				patch,
-				resourceBlockers.find(({code}) => !acknowledgeableBlockerCodes.has(code)) ?? null,
-			),
-		),
+		notes: buildAdoptNotes(facts, decisions),
+		objects: decisions.map(decision => buildAdoptedResource(decision)),
 	});
 };

@@ -1,11 +1,11 @@
 import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
 import {buildActionCommand, quoteCommand, validateTriageCommandTarget} from '../../helm/command.ts';
-import {getLabels} from '../../kubernetes/fields.ts';
+import {getLabels, getAnnotations} from '../../kubernetes/fields.ts';
 import {dataLossKinds, hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {parseReleaseAddress} from '../../release/address.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
-import {joinWithAnd} from '../../shared/format.ts';
-import {getObjectField, getStringField, getStringMapField, isApiObject} from '../../shared/json.ts';
+import {joinWithAnd, compact} from '../../shared/format.ts';
+import {getStringField, isApiObject} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
 import type {Blocker, BlockerCode} from '../plan/blocker.ts';
 import type {AdoptFacts, AdoptTarget, OtherRelease} from './types.ts';
@@ -63,48 +63,45 @@ export const findConflictingRelease = ({
 	return first === undefined ? null : {...parseReleaseAddress(first), lists: true};
 };
 
-type AdoptBlockers = readonly Blocker[];
+const block = (code: BlockerCode, message: string): readonly Blocker[] => [{code, message}];
 
-/** Returns the address of a resolved resource, otherwise the text the user entered. */
-export const getResourceDisplayName = ({name, text}: AdoptTarget, address: string | null): string =>
-	name === null ? text : (address ?? text);
-
-const blockResource = (code: BlockerCode, message: string, object: string): AdoptBlockers => [{code, message, object}];
-
-const checkResourceFound = ({text, found, candidates, verb}: AdoptTarget, displayName: string): AdoptBlockers => {
+const checkResourceFound = ({text, found, candidates, verb}: AdoptTarget): readonly Blocker[] => {
 	switch (found) {
 		case 'no-kind': {
-			return blockResource(
-				'kind-not-served',
-				`"${text}" does not match any kind that the cluster serves. ` +
-					'Use the form Deployment.apps/NAME or Deployment.apps/NAMESPACE/NAME.',
-				text,
-			);
+			return [
+				{
+					code: 'kind-not-served',
+					message:
+						`"${text}" does not match any kind that the cluster serves. ` +
+						'Use the form Deployment.apps/NAME or Deployment.apps/NAMESPACE/NAME.',
+					object: text,
+				},
+			];
 		}
 
 		case 'several': {
-			return blockResource(
-				'object-ambiguous',
-				`More than one resource matches: ${joinWithAnd(candidates)}. Include the API group in the name.`,
-				text,
-			);
+			return [
+				{
+					code: 'object-ambiguous',
+					message: `More than one resource matches: ${joinWithAnd(candidates)}. Include the API group in the name.`,
+					object: text,
+				},
+			];
 		}
 
 		case 'none': {
-			return blockResource(
+			return block(
 				'object-missing',
 				'The resource does not exist. Helm creates missing resources itself, with ownership metadata.',
-				displayName,
 			);
 		}
 
 		case 'unread': {
-			return blockResource(
+			return block(
 				'may-not-read',
 				verb === null
 					? 'The resource could not be read, so its owner is unknown.'
 					: `You cannot read this resource (missing permission: ${verb}), so its owner is unknown.`,
-				displayName,
 			);
 		}
 
@@ -113,9 +110,6 @@ const checkResourceFound = ({text, found, candidates, verb}: AdoptTarget, displa
 		}
 	}
 };
-
-const getLiveMetadata = (object: AdoptTarget): Readonly<Record<string, unknown>> =>
-	getObjectField(object.live, 'metadata');
 
 /** Release records must not be adopted, because an uninstall would delete the storage it reads from. */
 const isReleaseRecordResource = ({live, name}: AdoptTarget): boolean =>
@@ -129,33 +123,30 @@ const wasOwnHook = ({name}: AdoptTarget, {revisions}: AdoptFacts['history']): bo
 		record.decoded?.release?.hooks.some(hook => hook.kind === name?.kind && hook.name === name.name),
 	);
 
-const checkAdoptable = (object: AdoptTarget, history: AdoptFacts['history'], displayName: string): AdoptBlockers => {
+const checkAdoptable = (object: AdoptTarget, history: AdoptFacts['history']): readonly Blocker[] => {
 	const deletion = getPendingDeletion(object.live);
 	if (deletion !== null) {
-		return blockResource(
+		return block(
 			'object-leaving',
 			`The resource has been terminating since ${deletion.since}` +
 				`${deletion.finalizers.length === 0 ? '' : `, waiting for ${joinWithAnd(deletion.finalizers)}`}.`,
-			displayName,
 		);
 	}
 
 	if (isReleaseRecordResource(object)) {
-		return blockResource('not-adoptable', 'This is a Helm release record, which cannot be adopted.', displayName);
+		return block('not-adoptable', 'This is a Helm release record, which cannot be adopted.');
 	}
 
-	return Object.hasOwn(getStringMapField(getLiveMetadata(object), 'annotations'), 'helm.sh/hook') &&
-		!wasOwnHook(object, history)
-		? blockResource(
+	return Object.hasOwn(getAnnotations(object.live), 'helm.sh/hook') && !wasOwnHook(object, history)
+		? block(
 				'not-adoptable',
 				'This is a hook resource, but not of this release. Helm recreates hooks on each run. If it is left over, delete it.',
-				displayName,
 			)
 		: [];
 };
 
 /** Blocks adoption if another installed release owns the resource or lists it in its manifest. */
-const checkReleaseOwner = (object: AdoptTarget, displayName: string): AdoptBlockers => {
+const checkReleaseOwner = (object: AdoptTarget): readonly Blocker[] => {
 	const other = findConflictingRelease(object);
 	if (other === null) {
 		return [];
@@ -171,57 +162,53 @@ const checkReleaseOwner = (object: AdoptTarget, displayName: string): AdoptBlock
 				? `The resource belongs to release ${otherRelease}` +
 					`${other.lists === true ? ', whose manifest lists it' : ', according to its ownership metadata'}.`
 				: `The manifest of release ${otherRelease} lists this resource, regardless of its ownership metadata.`;
-	return blockResource(
+	return block(
 		'owned-by-release',
 		`${cause} Releases that share a resource overwrite each other on every upgrade. See the notes for how to move it.`,
-		displayName,
 	);
 };
 
-const checkControllerOwner = ({owner}: AdoptTarget, displayName: string): AdoptBlockers =>
+const checkControllerOwner = ({owner}: AdoptTarget): readonly Blocker[] =>
 	owner.kind === 'controller'
-		? blockResource(
+		? block(
 				'owned-by-controller',
 				owner.reference
 					? `${owner.by} owns this resource (ownerReferences), so it controls its content and deletion ` +
 							'and would conflict with Helm. Remove the resource from the chart.'
 					: `${owner.by} manages this resource and would revert Helm's changes. ` +
 							'Remove it there first, or remove it from the chart.',
-				displayName,
 			)
 		: [];
 
-const checkManagedByLabel = ({live, owner}: AdoptTarget, displayName: string): AdoptBlockers => {
+const checkManagedByLabel = ({live, owner}: AdoptTarget): readonly Blocker[] => {
 	const {managedBy} = readHelmOwnership(live);
 	return managedBy !== null && managedBy !== 'Helm' && owner.kind === 'nobody'
-		? blockResource(
+		? block(
 				'managed-elsewhere',
 				`The ${managedByLabel} label is ${managedBy}, and adoption changes it to Helm. ` +
 					`Make sure that ${managedBy} no longer manages this resource.`,
-				displayName,
 			)
 		: [];
 };
 
-const checkKeepRequired = ({live, name}: AdoptTarget, keep: boolean, displayName: string): AdoptBlockers =>
+const checkKeepRequired = ({live, name}: AdoptTarget, keep: boolean): readonly Blocker[] =>
 	dataLossKinds.has(name?.kind ?? '') && !keep && !hasLiveKeepPolicy(live)
-		? blockResource(
+		? block(
 				'keep-needed',
 				`Deleting a ${name!.kind} also deletes its contents. ` +
 					'To adopt it, pass --keep, which sets helm.sh/resource-policy: keep.',
-				displayName,
 			)
 		: [];
 
-const findAdoptBlockers = (object: AdoptTarget, {keep, history}: AdoptFacts, displayName: string): AdoptBlockers => {
-	const fatalBlockers = [...checkResourceFound(object, displayName), ...checkAdoptable(object, history, displayName)];
+const findAdoptBlockers = (object: AdoptTarget, {keep, history}: AdoptFacts): readonly Blocker[] => {
+	const fatalBlockers = [...checkResourceFound(object), ...checkAdoptable(object, history)];
 	return fatalBlockers.length > 0
 		? fatalBlockers
 		: [
-				...checkControllerOwner(object, displayName),
-				...checkReleaseOwner(object, displayName),
-				...checkManagedByLabel(object, displayName),
-				...(object.owner.kind === 'this-release' ? [] : checkKeepRequired(object, keep, displayName)),
+				...checkControllerOwner(object),
+				...checkReleaseOwner(object),
+				...checkManagedByLabel(object),
+				...(object.owner.kind === 'this-release' ? [] : checkKeepRequired(object, keep)),
 			];
 };
 
@@ -233,21 +220,16 @@ const describeListingRevisions = (revisions: readonly number[]): string =>
  * An upgrade ignores the ownership metadata of a resource that the stored manifest still lists. It restores the
  * metadata, or deletes the resource if the chart dropped it (verified on Helm 3 and 4).
  */
-const findDetachBlockers = (
-	object: AdoptTarget,
-	{keep, history: {release}}: AdoptFacts,
-	displayName: string,
-): AdoptBlockers => {
-	const fatalBlockers = checkResourceFound(object, displayName);
+const findDetachBlockers = (object: AdoptTarget, {keep, history: {release}}: AdoptFacts): readonly Blocker[] => {
+	const fatalBlockers = checkResourceFound(object);
 	if (fatalBlockers.length > 0) {
 		return fatalBlockers;
 	}
 
 	if (object.owner.kind === 'other-release') {
-		return blockResource(
+		return block(
 			'not-ours',
 			`The resource belongs to release ${object.owner.namespace}/${object.owner.name}, not to ${release.name}.`,
-			displayName,
 		);
 	}
 
@@ -256,66 +238,54 @@ const findDetachBlockers = (
 	}
 
 	const isKept = keep || hasLiveKeepPolicy(object.live);
-	return blockResource(
+	return block(
 		'still-listed',
 		`${describeListingRevisions(object.listedHere)} An upgrade that includes it restores the ownership ` +
 			`metadata; one that omits it ${isKept ? 'leaves it because of the keep policy' : 'still deletes it'}. ` +
 			'Before Helm 4.3, an uninstall deletes it regardless of ownership. ' +
 			`First ${isKept ? '' : 'protect it with --keep, then '}remove it from the chart and upgrade.`,
-		displayName,
 	);
 };
 
 export const findOwnershipChangeBlockers = (
 	object: AdoptTarget,
 	facts: AdoptFacts,
-	displayName: string,
-): AdoptBlockers =>
-	facts.direction === 'adopt'
-		? findAdoptBlockers(object, facts, displayName)
-		: findDetachBlockers(object, facts, displayName);
+	address: string,
+): readonly Blocker[] =>
+	(facts.direction === 'adopt' ? findAdoptBlockers : findDetachBlockers)(object, facts).map(blocker => ({
+		object: address,
+		...blocker,
+	}));
 
-/** Returns blockers that apply to the plan as a whole. */
 export const findAdoptPlanBlockers = (
 	{history, direction, cluster, uncheckedNamespaces: unreadableNamespaces}: AdoptFacts,
 	writeCount: number,
 	blockedCount: number,
-): AdoptBlockers => [
-	...(history.revisions.length > 0
-		? []
-		: [
-				{
-					code: 'release-missing' as const,
-					message:
-						`Release ${history.release.name} does not exist in ` +
-						`${history.release.namespace ?? cluster.namespace}. ` +
-						(direction === 'adopt'
-							? 'Continue only if you are about to install it with exactly this name and namespace: `helm install` then takes over the resources.'
-							: 'Its ownership metadata can still be removed.'),
-					object: null,
-				},
-			]),
-	...(direction === 'let-go' || unreadableNamespaces.length === 0 || writeCount === 0
-		? []
-		: [
-				{
-					code: 'listing-unknown' as const,
-					message:
-						`Some releases in ${joinWithAnd(unreadableNamespaces)} could not be read. ` +
-						'One of them may list a resource in this plan.',
-					object: null,
-				},
-			]),
-	...(writeCount === 0 && blockedCount === 0
-		? [
-				{
-					code: 'nothing-to-adopt' as const,
-					message:
-						direction === 'adopt'
-							? 'All specified resources already belong to this release.'
-							: 'None of the specified resources belong to this release.',
-					object: null,
-				},
-			]
-		: []),
-];
+): readonly Blocker[] =>
+	compact([
+		history.revisions.length === 0 && {
+			code: 'release-missing' as const,
+			message:
+				`Release ${history.release.name} does not exist in ` +
+				`${history.release.namespace ?? cluster.namespace}. ` +
+				(direction === 'adopt'
+					? 'Continue only if you are about to install it with exactly this name and namespace: `helm install` then takes over the resources.'
+					: 'Its ownership metadata can still be removed.'),
+		},
+		direction !== 'let-go' &&
+			unreadableNamespaces.length > 0 &&
+			writeCount > 0 && {
+				code: 'listing-unknown' as const,
+				message:
+					`Some releases in ${joinWithAnd(unreadableNamespaces)} could not be read. ` +
+					'One of them may list a resource in this plan.',
+			},
+		writeCount === 0 &&
+			blockedCount === 0 && {
+				code: 'nothing-to-adopt' as const,
+				message:
+					direction === 'adopt'
+						? 'All specified resources already belong to this release.'
+						: 'None of the specified resources belong to this release.',
+			},
+	]);

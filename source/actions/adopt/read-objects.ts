@@ -3,12 +3,8 @@ import {getUid} from '../../kubernetes/fields.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ResourceLookup} from '../../kubernetes/types.ts';
-import {
-	formatResourceAddress,
-	resolveResourceArgument,
-	type KindScope,
-	type ResolvableKind,
-} from '../../manifest/address.ts';
+import {formatResourceAddress, resolveResourceArgument, type ResolvableKind} from '../../manifest/address.ts';
+import {type ReleaseAddress, formatReleaseAddress} from '../../release/address.ts';
 import {findSeparateTargetNamespace, getLabelStatus, sortByRevision} from '../../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../../release/history/revisions.ts';
 import {groupRecordsByRelease} from '../../release/history/summaries.ts';
@@ -21,8 +17,10 @@ import type {JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, type Result} from '../../shared/result.ts';
 import {determineResourceOwner, stripReleaseAnnotations, type ObjectOwner} from '../../triage/owners.ts';
+import {keepLast} from '../plan/context.ts';
+import {formatRecordAddress} from '../plan/writes.ts';
 import type {RequestedResource} from './sources.ts';
-import type {AdoptTarget, OtherRelease} from './types.ts';
+import type {AdoptTarget, OtherRelease, AdoptFacts} from './types.ts';
 
 /** Only the latest and deployed records of each release are read, up to this total. */
 const maxInventoryRecords = 400;
@@ -39,6 +37,8 @@ type ReleaseInventory = {
 	readonly isWhole: boolean;
 };
 
+type InventoryScope = {readonly ownRelease: ReleaseAddress; readonly served: ManifestScope['served']};
+
 /** The releases found, and the namespaces in which some releases could not be read. */
 type ReleaseInventories = {
 	readonly releases: readonly ReleaseInventory[];
@@ -48,8 +48,6 @@ type ReleaseInventories = {
 /** Used in place of a namespace name when a cluster-wide listing is incomplete. */
 const otherNamespacesLabel = 'other namespaces';
 
-const getStoredRecordKey = ({kind, namespace, name}: StoredObject): string => `${kind}/${namespace ?? ''}/${name}`;
-
 const selectLatestAndDeployed = (objects: readonly StoredObject[]): readonly StoredObject[] => {
 	const newest = sortByRevision(objects)[0]!;
 	return [newest, ...objects.filter(object => object !== newest && getLabelStatus(object) === 'deployed')];
@@ -58,10 +56,7 @@ const selectLatestAndDeployed = (objects: readonly StoredObject[]): readonly Sto
 const readNamespaceInventories = async (
 	session: CachedSession,
 	namespace: string | null,
-	{
-		ownRelease: targetRelease,
-		served,
-	}: {readonly ownRelease: AdoptionReleaseName; readonly served: ManifestScope['served']},
+	{ownRelease: targetRelease, served}: InventoryScope,
 	signal: AbortSignal,
 ): Promise<ReleaseInventories> => {
 	const listed = await drainSteps(session.store.list({namespace, name: null}, signal));
@@ -86,7 +81,7 @@ const readNamespaceInventories = async (
 	}
 
 	const bodies = new Map(
-		read.value.records.map(record => [getStoredRecordKey(record.object), record.decoded?.release ?? null]),
+		read.value.records.map(record => [formatRecordAddress(record.object), record.decoded?.release ?? null]),
 	);
 	const releases: ReleaseInventory[] = [];
 	for (const {group, objects} of selections) {
@@ -102,7 +97,7 @@ const readNamespaceInventories = async (
 		const addresses = new Set<string>();
 		let isComplete = true;
 		for (const object of objects) {
-			const release = bodies.get(getStoredRecordKey(object)) ?? null;
+			const release = bodies.get(formatRecordAddress(object)) ?? null;
 			isComplete &&= release !== null;
 			const stored =
 				release === null
@@ -137,44 +132,19 @@ const readNamespaceInventories = async (
 const readReleaseInventories = async (
 	session: CachedSession,
 	namespaces: ReadonlyArray<string | null>,
-	context: {readonly ownRelease: AdoptionReleaseName; readonly served: ManifestScope['served']},
+	context: InventoryScope,
 	signal: AbortSignal,
 ): Promise<ReleaseInventories> => {
 	const found = await Promise.all(
 		namespaces.map(async namespace => readNamespaceInventories(session, namespace, context, signal)),
 	);
-	const releases = new Map(
-		found.flatMap(part => part.releases).map(release => [`${release.namespace}/${release.name}`, release]),
-	);
 	return {
-		releases: releases.values().toArray(),
+		releases: keepLast(
+			found.flatMap(({releases}) => releases),
+			formatReleaseAddress,
+		),
 		uncheckedNamespaces: found.flatMap(({uncheckedNamespaces}) => uncheckedNamespaces),
 	};
-};
-
-/**
- * The live resources, and the namespaces in which some releases could not be read. `missing` counts manifest resources
- * that do not exist yet.
- */
-type AdoptionResources = {
-	readonly objects: readonly AdoptTarget[];
-	readonly uncheckedNamespaces: readonly string[];
-	readonly missing: number;
-};
-
-type AdoptionReleaseName = {readonly namespace: string; readonly name: string};
-
-/** A requested resource, the names it could resolve to, and the lookup result for each. */
-type AdoptionLookup = {
-	readonly wanted: RequestedResource;
-	readonly names: readonly ObjectName[];
-	readonly answers: ReadonlyArray<Result<ResourceLookup>>;
-};
-
-const noReleaseOwnership: Pick<AdoptTarget, 'marked' | 'listedBy' | 'listedHere'> = {
-	marked: null,
-	listedBy: [],
-	listedHere: [],
 };
 
 const createAdoptionCandidate = (
@@ -190,7 +160,9 @@ const createAdoptionCandidate = (
 	live: null,
 	verb: null,
 	owner: lookupResult === 'unread' ? {kind: 'unknown', verb: null} : {kind: 'absent'},
-	...noReleaseOwnership,
+	marked: null,
+	listedBy: [],
+	listedHere: [],
 	...overrides,
 });
 
@@ -200,7 +172,7 @@ const createAdoptionCandidate = (
  */
 const resolveEffectiveOwner = (
 	live: JsonValue,
-	targetRelease: AdoptionReleaseName,
+	targetRelease: ReleaseAddress,
 	{isListed, isGone: isOwnerUninstalled}: {readonly isListed: boolean; readonly isGone: boolean},
 ): ObjectOwner => {
 	const release = {release: targetRelease.name, namespace: targetRelease.namespace};
@@ -244,7 +216,11 @@ const findAnnotatedRelease = (
 	};
 };
 
-const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLookup): AdoptTarget => {
+const lookupResult = (
+	requested: RequestedResource,
+	names: readonly ObjectName[],
+	results: ReadonlyArray<Result<ResourceLookup>>,
+): AdoptTarget => {
 	if (names.length === 0) {
 		return createAdoptionCandidate(requested, 'no-kind');
 	}
@@ -252,9 +228,7 @@ const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLook
 	const matches = results.flatMap((result, index) =>
 		result.ok && result.value.found === 'here' ? [{name: names[index]!, live: result.value.value}] : [],
 	);
-	const distinct = new Map(matches.map(item => [getUid(item.live) ?? formatResourceAddress(item.name), item]))
-		.values()
-		.toArray();
+	const distinct = keepLast(matches, item => getUid(item.live) ?? formatResourceAddress(item.name));
 	const [first] = distinct;
 	const [name] = names;
 	if (distinct.length > 1) {
@@ -276,13 +250,11 @@ const lookupResult = ({wanted: requested, names, answers: results}: AdoptionLook
 			});
 };
 
-type AdoptionScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
-
 /** Returns the resource addresses in this release's latest and deployed revisions, keyed by revision. */
 const readAddressesByRevision = async (
 	session: CachedSession,
 	history: History,
-	scope: AdoptionScope,
+	scope: ManifestScope,
 	signal: AbortSignal,
 ): Promise<ReadonlyMap<number, ReadonlySet<string>>> => {
 	const lists = new Map<number, ReadonlySet<string>>();
@@ -307,9 +279,9 @@ const readAddressesByRevision = async (
 export const readAdoptionResources = async (
 	session: CachedSession,
 	requested: readonly RequestedResource[],
-	{history, ownRelease: targetRelease}: {readonly history: History; readonly ownRelease: AdoptionReleaseName},
+	{history, ownRelease: targetRelease}: {readonly history: History; readonly ownRelease: ReleaseAddress},
 	signal: AbortSignal,
-): Promise<AdoptionResources> => {
+): Promise<Pick<AdoptFacts, 'objects' | 'uncheckedNamespaces'> & {readonly missing: number}> => {
 	const discovery = await session.cluster?.discover(signal);
 	const served = discovery?.ok === true ? discovery.value.kinds : null;
 	const kinds: readonly ResolvableKind[] = served ?? commonChartKinds;
@@ -323,12 +295,11 @@ export const readAdoptionResources = async (
 			: ((await session.cluster?.read(allNames, signal)) ??
 				allNames.map(() => fail('read-only', 'Reading live resources requires a cluster connection.')));
 	let next = 0;
-	const lookups = requested.map((item, index): AdoptionLookup => {
+	const objects = requested.map((item, index) => {
 		const names = candidateNames[index]!;
 		next += names.length;
-		return {wanted: item, names, answers: results.slice(next - names.length, next)};
+		return lookupResult(item, names, results.slice(next - names.length, next));
 	});
-	const objects = lookups.map(item => lookupResult(item));
 	for (const {live} of objects) {
 		session.redactor.learnJson(live);
 	}
@@ -374,11 +345,7 @@ export const readAdoptionResources = async (
 
 			const address = formatResourceAddress(object.name!);
 			const annotatedRelease = findAnnotatedRelease(declaredOwners.get(object)!, address, inventories);
-			const matches = addressesByRevision
-				.entries()
-				.filter(([, addresses]) => addresses.has(address))
-				.map(([revision]) => revision)
-				.toArray();
+			const matches = [...addressesByRevision.keys()].filter(key => addressesByRevision.get(key)!.has(address));
 			return {
 				...object,
 				owner: resolveEffectiveOwner(object.live, targetRelease, {

@@ -5,10 +5,10 @@ import {isHook, readManifestDocuments, resolveManifestObjects} from '../../manif
 import {hasGzipMagic} from '../../release/record/gzip.ts';
 import {maxDecodeInputBytes} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
-import {formatCount} from '../../shared/format.ts';
+import {formatCount, compact} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
-import {fail, ok, type Result} from '../../shared/result.ts';
+import {fail, ok} from '../../shared/result.ts';
 
 /**
  * A resource as the user specified it. `name` is set if it is fully resolved. Resources from a manifest are optional,
@@ -83,16 +83,12 @@ async function* readResourcesFromManifest(
 	const adoptable = objects.filter(object => !hooks.includes(object) && !crds.includes(object));
 	return ok({
 		wanted: adoptable.map(({document: _, address, ...name}) => ({text: address, name, isOptional: true})),
-		remarks: [
-			...(hooks.length === 0
-				? []
-				: [`Skipped ${formatCount(hooks.length, 'hook')} in the manifest: releases do not own hooks.`]),
-			...(crds.length === 0
-				? []
-				: [
-						`Skipped ${formatCount(crds.length, 'resource')} from crds/: releases do not own resources in that directory.`,
-					]),
-		],
+		remarks: compact([
+			hooks.length > 0 &&
+				`Skipped ${formatCount(hooks.length, 'hook')} in the manifest: releases do not own hooks.`,
+			crds.length > 0 &&
+				`Skipped ${formatCount(crds.length, 'resource')} from crds/: releases do not own resources in that directory.`,
+		]),
 	});
 }
 
@@ -158,18 +154,16 @@ export async function* readAdoptSources(
 	{objects, manifest, log, release, namespace}: AdoptSourceOptions,
 	signal: AbortSignal,
 ): AsyncTask<AdoptSources> {
-	const fromManifest: Result<AdoptSources> =
+	const none = ok<AdoptSources>({wanted: [], remarks: []});
+	const fromManifest =
 		manifest === null
-			? ok({wanted: [], remarks: []})
+			? none
 			: yield* forwardProgress(readResourcesFromManifest(session, manifest, namespace, signal));
 	if (!fromManifest.ok) {
 		return fromManifest;
 	}
 
-	const fromLog: Result<AdoptSources> =
-		log === null
-			? ok({wanted: [], remarks: []})
-			: yield* forwardProgress(readResourcesFromLog(session, log, release, signal));
+	const fromLog = log === null ? none : yield* forwardProgress(readResourcesFromLog(session, log, release, signal));
 	return fromLog.ok
 		? ok({
 				wanted: [

@@ -1,7 +1,7 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
-import type {Lock} from '../../release/history/types.ts';
 import type {JsonValue} from '../../shared/json.ts';
-import type {ExternalOwner, ObjectOwner} from '../../triage/owners.ts';
+import type {ObjectOwner} from '../../triage/owners.ts';
+import type {HelmContext} from '../plan/context.ts';
 import type {Plan} from '../plan/types.ts';
 import type {WritePlanContext} from '../plan/writes.ts';
 
@@ -48,21 +48,17 @@ export type AdoptTarget = {
 	readonly listedHere: readonly number[];
 };
 
-/** The inputs to an adoption plan. */
 export type AdoptFacts = WritePlanContext &
+	Pick<HelmContext, 'owners' | 'lock' | 'clientDead'> &
 	AdoptOptions & {
 		readonly objects: readonly AdoptTarget[];
-		readonly owners: readonly ExternalOwner[];
-		readonly lock: Lock | null;
-		readonly clientDead: string | null;
+
 		/** Namespaces whose releases could not be read and might list one of the resources. */
 		readonly uncheckedNamespaces: readonly string[];
 		/** Notes about manifest entries that adoption skips, one sentence each. */
 		readonly remarks: readonly string[];
-		/** Blockers for RBAC permissions that the user lacks. */
 		/** Flags that point another helm-triage command at the same cluster. */
 		readonly connectionFlags: readonly string[];
 	};
 
-/** A plan that adds or removes Helm ownership metadata. */
 export type AdoptPlan = Plan & {readonly action: AdoptOptions['direction']};

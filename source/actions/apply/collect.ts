@@ -35,9 +35,8 @@ import {
 	type ReleaseState,
 } from '../preflight/collect.ts';
 import type {DryRunResult} from '../preflight/dry-run-result.ts';
-import {findMissingHelmPermissions, findWriteBlockers} from '../preflight/permissions.ts';
+import {findMissingHelmPermissions, findWriteBlockers, readUserIdentity} from '../preflight/permissions.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
-import {readUserIdentity} from '../preflight/user.ts';
 import {dryRunRecreation} from '../writes/recreate.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {compareRollbackManifests, planRollbackResources} from './objects.ts';
@@ -65,13 +64,11 @@ export const readRunningImages = async (
 		: toUnknown(replicaSets.problem);
 };
 
-type RollbackManifests = Pick<ApplyFacts, 'current' | 'target' | 'hooks'>;
-
 const readRollbackManifests = async (
 	{documents}: CachedSession,
 	facts: BaseApplyFacts,
 	signal: AbortSignal,
-): Promise<RollbackManifests> => {
+): Promise<Pick<ApplyFacts, 'current' | 'target' | 'hooks'>> => {
 	const target = getTargetRelease(facts);
 	const current = facts.rendered?.release === null ? null : findStoredRelease(facts.history, getBaseRevision(facts));
 	const hooks = [...new Set(listTargetHooks(facts).map(({hook}) => hook))];
@@ -82,10 +79,7 @@ const readRollbackManifests = async (
 	};
 };
 
-const emptyRollbackClusterFacts: Pick<
-	ApplyFacts,
-	'live' | 'dryRunResult' | 'hookObjects' | 'denied' | 'clusterContext' | 'running' | 'related'
-> = {
+const emptyRollbackClusterFacts = {
 	live: new Map(),
 	dryRunResult: new Map(),
 	hookObjects: new Map(),
@@ -93,7 +87,7 @@ const emptyRollbackClusterFacts: Pick<
 	clusterContext: emptyDriftClusterContext,
 	running: notRequested,
 	related: () => null,
-};
+} satisfies Partial<ApplyFacts>;
 
 /**
  * Reads both manifests, API discovery, live resources, HorizontalPodAutoscalers and the images running in the
@@ -140,12 +134,6 @@ export async function* collectApplyFacts(
 		running,
 	};
 }
-
-/** With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change. */
-const selectDryRunResources = (objects: readonly PlannedObject[], facts: ApplyFacts): readonly PlannedObject[] =>
-	objects
-		.filter(({change}) => getApplyMethod(facts) === 'ssa' || change !== 'same')
-		.filter(({change, wanted}) => change !== 'recreate' && wanted !== null);
 
 async function dryRunRecreations(
 	cluster: Cluster,
@@ -200,7 +188,11 @@ export async function* runPreflight<P extends Plan>(
 	const hookObjects = readExistingHookResources(cluster, facts, session.redactor, signal);
 	const recreations = dryRunRecreations(cluster, predicted, signal);
 	const user = predicted.some(({change}) => change === 'recreate') ? readUserIdentity(cluster, signal) : null;
-	const applied = yield* dryRunResources(cluster, selectDryRunResources(predicted, facts), signal);
+	// With server-side apply, Helm writes every resource. With client-side apply, it writes only those that change.
+	const written = predicted
+		.filter(({change}) => getApplyMethod(facts) === 'ssa' || change !== 'same')
+		.filter(({change, wanted}) => change !== 'recreate' && wanted !== null);
+	const applied = yield* dryRunResources(cluster, written, signal);
 	const dryRunResult = new Map([...applied, ...(await recreations)]);
 	yield createProgressStep('checking permissions');
 	const verified = planRollbackResources({...facts, dryRunResult}, changes);

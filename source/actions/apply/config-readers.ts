@@ -1,12 +1,12 @@
 /** Finds the pods that have read a Secret or ConfigMap which a rollback or an upgrade changes. */
 import {listHookChanges} from '../../consequences/changes.ts';
 import {isConfig, listOverwrittenKeys} from '../../consequences/config-data.ts';
+import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {listConfigUses} from '../../graph/config.ts';
-import {getNamespace, getPodTemplate, isPodReady, timeAt} from '../../kubernetes/fields.ts';
+import {getNamespace, getPodTemplate, isPodReady, timeAt, getName} from '../../kubernetes/fields.ts';
 import {getObjectList, getResourceStatus} from '../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {formatWorkload} from '../../kubernetes/workloads.ts';
-import {isPathPrefix} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
 import {resolveResources} from '../plan/context.ts';
@@ -15,9 +15,7 @@ import type {PlannedObject} from '../plan/types.ts';
 import type {ApplyFacts} from '../preflight/apply-facts.ts';
 
 const changesField = ({fields}: PlannedObject, ...prefix: readonly string[]): boolean =>
-	fields.some(
-		({path, outcome}) => outcome === 'restored' && (isPathPrefix(prefix, path) || isPathPrefix(path, prefix)),
-	);
+	fields.some(({path, outcome}) => outcome === 'restored' && isOverlappingPath(prefix, path));
 
 /** The kubelet refreshes mounted files, but not env or subPath mounts. */
 export type ConfigReference = {readonly kind: string; readonly name: string; readonly isRefreshed: boolean};
@@ -87,7 +85,7 @@ export const listPodInputs = (workload: PlannedObject, objects: readonly Planned
 	return [
 		workload,
 		...objects.filter(object =>
-			config.some(({kind, name}) => object.kind === kind && getLiveObjectName(object.live).name === name),
+			config.some(({kind, name}) => object.kind === kind && getName(object.live) === name),
 		),
 	];
 };

@@ -3,80 +3,47 @@ import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {isHelmRecordManager} from '../../release/history/writers.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
-import {formatCount} from '../../shared/format.ts';
+import {formatCount, compact} from '../../shared/format.ts';
 import {asMapping} from '../../shared/json.ts';
 import {buildClusterIdentityNotes, buildResumeNotes, formatTruncatedList} from '../plan/build.ts';
-import {formatHookLabel} from '../plan/hooks.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
-import type {PlannedImage, PlannedObject} from '../plan/types.ts';
-import {getOperation, listTargetHooks, type ApplyFacts} from '../preflight/apply-facts.ts';
+import type {PlannedImage, PlannedObject, Plan, PlannedField} from '../plan/types.ts';
+import {getOperation, type ApplyFacts} from '../preflight/apply-facts.ts';
+import {isSuspendedForRollback} from '../preflight/flux.ts';
 import {isPassive} from '../writes/recreate.ts';
 import {describeWaitStrategy} from './wait.ts';
 
-/** Reports fields that will still differ from the target after a successful rollback. */
-const describeUnrestoredFields = (objects: readonly PlannedObject[], to: number): readonly string[] => {
-	const unrestored = objects.flatMap(({address, fields}) =>
-		fields.filter(({outcome}) => outcome === 'survives').map(({path}) => `${formatFieldPath(path)} of ${address}`),
-	);
-	return unrestored.length === 0
-		? []
-		: [
-				`${unrestored.length === 1 ? 'One field' : `${unrestored.length} fields`} will still differ ` +
-					`from revision ${to} after Helm succeeds: ${formatTruncatedList(unrestored)}.`,
-			];
-};
+const countFields = ({length}: readonly string[]): string => (length === 1 ? 'One field' : `${length} fields`);
 
 /** Changes by other field managers may have been deliberate, and the rollback leaves no trace of them. */
-const describeOverwrittenFields = (objects: readonly PlannedObject[]): readonly string[] => {
-	const fields = objects.flatMap(({address, fields: all}) =>
-		all
-			.filter(
-				({outcome, taken: forcedFields, owner}) =>
-					outcome === 'restored' &&
-					!forcedFields &&
-					owner !== null &&
-					owner.manager !== helmManager &&
-					!isHelmRecordManager(owner.manager ?? '') &&
-					owner.isGuess !== true,
-			)
-			.map(
-				({path, owner}) =>
-					`${formatFieldPath(path)} of ${address} (${owner!.label ?? owner!.manager ?? 'unknown manager'})`,
-			),
-	);
-	return fields.length === 0
-		? []
-		: [
-				`${fields.length === 1 ? 'One field' : `${fields.length} fields`} set outside Helm will be ` +
-					`overwritten: ${formatTruncatedList(fields)}.`,
-			];
-};
+const overwritesOtherManager = ({outcome, taken, owner}: PlannedField): boolean =>
+	outcome === 'restored' &&
+	!taken &&
+	owner !== null &&
+	owner.manager !== helmManager &&
+	!isHelmRecordManager(owner.manager ?? '') &&
+	owner.isGuess !== true;
 
-const describeForcedFields = (objects: readonly PlannedObject[]): readonly string[] => {
-	const forcedFields = objects.flatMap(({address, fields}) =>
-		fields
-			.filter(field => field.taken)
-			.map(
-				({path, owner}) =>
-					`${formatFieldPath(path)} of ${address} from ${owner?.label ?? owner?.manager ?? 'another field manager'}`,
-			),
+function describeFields(objects: readonly PlannedObject[], to: number): readonly string[] {
+	const fields = objects.flatMap(({address, fields: own}) =>
+		own.map(field => ({...field, label: `${formatFieldPath(field.path)} of ${address}`})),
 	);
-	return forcedFields.length === 0
-		? []
-		: [
-				`--force-conflicts takes ownership of ${formatCount(forcedFields.length, 'field')}: ${forcedFields.join('; ')}.`,
-			];
-};
-
-const describeUnusedImages = (images: readonly PlannedImage[]): readonly string[] => {
-	const unusedImages = images.filter(({seen}) => seen === 'nowhere').map(({image}) => image);
-	return unusedImages.length === 0
-		? []
-		: [
-				`No pod or ReplicaSet in this namespace uses ${formatTruncatedList(unusedImages)}. ` +
-					`Check that ${unusedImages.length === 1 ? 'it' : 'they'} can still be pulled.`,
-			];
-};
+	const unrestored = fields.filter(({outcome}) => outcome === 'survives').map(({label}) => label);
+	const overwritten = fields
+		.filter(field => overwritesOtherManager(field))
+		.map(({label, owner}) => `${label} (${owner!.label ?? owner!.manager ?? 'unknown manager'})`);
+	const forced = fields
+		.filter(({taken}) => taken)
+		.map(({label, owner}) => `${label} from ${owner?.label ?? owner?.manager ?? 'another field manager'}`);
+	return compact([
+		unrestored.length > 0 &&
+			`${countFields(unrestored)} will still differ from revision ${to} after Helm succeeds: ${formatTruncatedList(unrestored)}.`,
+		overwritten.length > 0 &&
+			`${countFields(overwritten)} set outside Helm will be overwritten: ${formatTruncatedList(overwritten)}.`,
+		forced.length > 0 &&
+			`--force-conflicts takes ownership of ${formatCount(forced.length, 'field')}: ${forced.join('; ')}.`,
+	]);
+}
 
 const describePrunedRevisions = ({history, policy, to}: ApplyFacts): readonly string[] => {
 	const pruned = predictPrunedRecords(history, policy.historyMax.value);
@@ -105,25 +72,25 @@ export const buildApplyNotes = (
 	facts: ApplyFacts,
 	objects: readonly PlannedObject[],
 	images: readonly PlannedImage[],
-): readonly string[] => [
-	...describeUnrestoredFields(objects, facts.to),
-	...describeOverwrittenFields(objects),
-	...describeForcedFields(objects),
-	...describeUnusedImages(images),
-	...describePrunedRevisions(facts),
-	...buildPolicyNotes(getOperation(facts), facts),
-	...describeWaitStrategy(facts, objects),
-	...describeSkippedDryRuns(facts),
-	...buildResumeNotes(facts.owners),
-	...buildClusterIdentityNotes(facts),
-];
-
-/** The number of hooks to run and release records to prune. */
-export type SideEffectCounts = {readonly hooks: number; readonly prunes: number};
+): readonly string[] => {
+	const unused = images.filter(({seen}) => seen === 'nowhere').map(({image}) => image);
+	return compact([
+		...describeFields(objects, facts.to),
+		unused.length > 0 &&
+			`No pod or ReplicaSet in this namespace uses ${formatTruncatedList(unused)}. ` +
+				`Check that ${unused.length === 1 ? 'it' : 'they'} can still be pulled.`,
+		...describePrunedRevisions(facts),
+		...buildPolicyNotes(getOperation(facts), facts),
+		...describeWaitStrategy(facts, objects),
+		...describeSkippedDryRuns(facts),
+		...buildResumeNotes(facts.owners, !facts.rendered && isSuspendedForRollback(facts, facts.request.suspend)),
+		...buildClusterIdentityNotes(facts),
+	]);
+};
 
 export const describeRollbackEffect = (
 	objects: readonly PlannedObject[],
-	{hooks, prunes}: SideEffectCounts,
+	{hooks: {length: hooks}, prunes: {length: prunes}}: Pick<Plan, 'hooks' | 'prunes'>,
 ): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
 	// An earlier step has already created these again.
@@ -142,6 +109,3 @@ export const describeRollbackEffect = (
 	];
 	return parts.length === 0 ? 'changes no resources' : parts.join(', ');
 };
-
-export const listPlannedHookLabels = (facts: ApplyFacts): readonly string[] =>
-	facts.policy.noHooks.value ? [] : listTargetHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));

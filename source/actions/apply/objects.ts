@@ -23,10 +23,12 @@ import {
 } from '../../manifest/objects.ts';
 import {createFieldChange, type FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {formatCount} from '../../shared/format.ts';
+import {formatCount, compact} from '../../shared/format.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import type {MaybeKnown} from '../../shared/result.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
-import type {PlannedField, PlannedObject, ResourceRejection} from '../plan/types.ts';
+import {getKnownResource} from '../plan/context.ts';
+import type {PlannedField, PlannedObject, ResourceRejection, Prediction} from '../plan/types.ts';
 import {findStoredRevision, getApplyMethod, getBaseRevision, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {inferRejectionFromDryRun, type DryRunConflict, type DryRunResult} from '../preflight/dry-run-result.ts';
 import {compareWithManifest, predictState} from '../plan/predict.ts';
@@ -43,7 +45,6 @@ type FieldPredictionInput = {
 	readonly dryRunResult: DryRunResult | undefined;
 };
 
-/** The predicted effect of a write on a live resource. */
 type FieldPredictions = Pick<PlannedObject, 'fields' | 'refusal'>;
 
 const formatFieldConflict = ({manager, subresource, path}: DryRunConflict): string =>
@@ -97,7 +98,6 @@ const predictRejection = (object: FieldPredictionInput, context: ApplyContext): 
 	return {conflicts, refusal: message === null ? null : {code: isCertain ? 'refused' : 'may-be-refused', message}};
 };
 
-/** True if the dry run shows that the API server leaves the live value unchanged. */
 const isUnchangedByDryRun = (
 	dryRunResult: DryRunResult | undefined,
 	path: FieldPath,
@@ -179,13 +179,7 @@ function predictFieldChanges(object: FieldPredictionInput, differences: readonly
 	};
 	const found = predictRejection(object, context);
 	const predictField = createFieldPredictor(object, context, found);
-	const fields: PlannedField[] = [];
-	for (const change of differences) {
-		const field = predictField(change);
-		if (field !== null) {
-			fields.push(field);
-		}
-	}
+	const fields = differences.flatMap(change => predictField(change) ?? []);
 
 	const failedField = fields.find(({outcome}) => outcome === 'fails');
 	const resourceRejection =
@@ -204,78 +198,61 @@ function predictFieldChanges(object: FieldPredictionInput, differences: readonly
 			};
 }
 
-const planRemovedResource = (facts: ApplyFacts, object: ManifestObject): PlannedObject => {
-	const live = facts.live.get(object.address);
+function predictRemoval({to}: ApplyFacts, live: MaybeKnown<JsonValue> | undefined): Prediction {
 	if (live?.known !== true) {
-		return createPlannedResource(object, {
-			change: 'delete',
-			why: `not in revision ${facts.to}; its live helm.sh/resource-policy was not checked`,
-		});
+		return {change: 'delete', why: `not in revision ${to}; its live helm.sh/resource-policy was not checked`};
 	}
 
 	if (live.value === null) {
-		return createPlannedResource(object, {
-			change: 'same',
-			why: `not in revision ${facts.to} and already absent: nothing to delete`,
-		});
+		return {change: 'same', why: `not in revision ${to} and already absent: nothing to delete`};
 	}
 
-	const prediction = hasLiveKeepPolicy(live.value)
-		? ({
-				change: 'keep',
-				why: 'the live resource has helm.sh/resource-policy: keep, so Helm leaves it and stops tracking it',
-			} as const)
-		: ({change: 'delete', why: `not in revision ${facts.to}`} as const);
-	return createPlannedResource(object, {...prediction, ...summarizeLiveResource(live.value, facts.cluster)});
-};
+	const keepReason = 'the live resource has helm.sh/resource-policy: keep, so Helm leaves it and stops tracking it';
+	return hasLiveKeepPolicy(live.value)
+		? {change: 'keep', why: keepReason}
+		: {change: 'delete', why: `not in revision ${to}`};
+}
+
+function planRemovedResource(facts: ApplyFacts, object: ManifestObject): PlannedObject {
+	const live = facts.live.get(object.address);
+	const summary = summarizeLiveResource(getKnownResource(live), facts.cluster);
+	return createPlannedResource(object, {...predictRemoval(facts, live), ...summary});
+}
 
 /**
  * Predicts the change from the stored manifests alone. After a full or partial uninstall, they no longer show whether
  * the resource exists.
  */
-const planUnreadResource = (
-	facts: ApplyFacts,
-	object: ManifestObject,
-	isNew: boolean,
-	isSameText: boolean,
-): PlannedObject => {
-	const {history, to} = facts;
+function predictUnread({history, to}: ApplyFacts, isNew: boolean, isSameText: boolean): Prediction {
 	if (isNew) {
-		return createPlannedResource(object, {
-			change: 'create',
-			why: `only in revision ${to}; created, or overwritten if it exists`,
-		});
+		return {change: 'create', why: `only in revision ${to}; created, or overwritten if it exists`};
 	}
 
 	const status = findStoredRevision(history, history.helmView.last)?.status;
 	if (status === 'uninstalled') {
-		return createPlannedResource(object, {change: 'create', why: 'the release was uninstalled'});
+		return {change: 'create', why: 'the release was uninstalled'};
 	}
 
 	if (status === 'uninstalling') {
-		return createPlannedResource(object, {change: 'unknown', why: 'the uninstall may have deleted it'});
+		return {change: 'unknown', why: 'the uninstall may have deleted it'};
 	}
 
-	const prediction = isSameText
-		? ({change: 'same', why: 'identical in both revisions; the live resource was not checked'} as const)
-		: ({
-				change: 'patch',
-				why: `differs between the latest revision and revision ${to}; the live resource was not checked`,
-			} as const);
-	return createPlannedResource(object, prediction);
-};
+	const comparison = isSameText
+		? 'identical in both revisions'
+		: `differs between the latest revision and revision ${to}`;
+	return {change: isSameText ? 'same' : 'patch', why: `${comparison}; the live resource was not checked`};
+}
 
 const summarizeFieldOutcomes = ({fields, refusal}: FieldPredictions, isNew: boolean, to: number): string => {
 	const countFields = (expectedOutcome: string): number =>
 		fields.filter(({outcome}) => outcome === expectedOutcome).length;
-	const parts = [
-		...(refusal !== null && fields.length === 0 ? ['no field changes, but the apply fails'] : []),
-		...(countFields('restored') > 0 ? [`${formatCount(countFields('restored'), 'field')} updated`] : []),
-		...(countFields('fails') > 0 ? [`${formatCount(countFields('fails'), 'field')} rejected`] : []),
-		...(countFields('survives') > 0
-			? [`${formatCount(countFields('survives'), 'field')} left different from revision ${to}`]
-			: []),
-	];
+	const parts = compact([
+		refusal !== null && fields.length === 0 && 'no field changes, but the apply fails',
+		countFields('restored') > 0 && `${formatCount(countFields('restored'), 'field')} updated`,
+		countFields('fails') > 0 && `${formatCount(countFields('fails'), 'field')} rejected`,
+		countFields('survives') > 0 &&
+			`${formatCount(countFields('survives'), 'field')} left different from revision ${to}`,
+	]);
 	return `${isNew ? 'not in the latest revision but already exists; ' : ''}${parts.length === 0 ? 'already up to date' : parts.join(', ')}`;
 };
 
@@ -288,7 +265,7 @@ function planTargetResource(
 	const {live: liveResources, to, cluster, release, policy, dryRunResult: dryRunResults} = facts;
 	const live = liveResources.get(object.address);
 	if (live?.known !== true) {
-		return planUnreadResource(facts, object, previous === null, isSameText);
+		return createPlannedResource(object, predictUnread(facts, previous === null, isSameText));
 	}
 
 	const method = getApplyMethod(facts);
@@ -370,20 +347,18 @@ const rankByImpact = ({change, refusal}: PlannedObject): number =>
  * compared.
  */
 export function planRollbackResources(facts: ApplyFacts, changes: ManifestChanges): readonly PlannedObject[] {
-	const objects: PlannedObject[] = Array.from(changes.dropped, object => planRemovedResource(facts, object));
-
 	const same = new Set(changes.same);
-	for (const object of [...changes.created, ...changes.changed, ...changes.same]) {
-		objects.push(
+	const objects = [
+		...changes.dropped.map(object => planRemovedResource(facts, object)),
+		...[...changes.created, ...changes.changed, ...changes.same].map(object =>
 			planTargetResource(
 				facts,
 				object,
 				changes.before.get(object.address)?.document.value ?? null,
 				same.has(object),
 			),
-		);
-	}
-
+		),
+	];
 	return objects.toSorted((a, b) => rankByImpact(a) - rankByImpact(b));
 }
 

@@ -5,15 +5,14 @@ import {getName} from '../../kubernetes/fields.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
-import {getObjectField, getStringField, isApiObject} from '../../shared/json.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
-import {getOwnerName, isDenied} from '../plan/context.ts';
+import {getOwnerName, isDenied, isAbsent} from '../plan/context.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {getOperation, type ApplyCheck, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {immutableErrorPattern} from '../preflight/dry-run-result.ts';
 import {checkForceConflictsSupported, checkWaitForJobs} from '../preflight/environment.ts';
-import {checkRecordPermission, checkUnownedDeletions} from '../preflight/resources.ts';
+import {checkRecordPermission, checkUnownedDeletions, checkResourcesRead} from '../preflight/resources.ts';
 import {predictApplyConsequences} from './consequences.ts';
 import {checkRecreations} from './recreate.ts';
 import {checkWaitStrategy} from './wait.ts';
@@ -24,7 +23,7 @@ const liveKeepPolicyHint =
 
 /** Deleting a namespace or a CRD reaches beyond the release, so only a keep policy lifts that blocker. */
 const checkConsequences: ApplyCheck = (facts, changes, objects) =>
-	toConsequenceBlockers(predictApplyConsequences(facts, changes, objects), ({code, message, object}) => ({
+	toConsequenceBlockers(predictApplyConsequences(facts, changes, objects), ({code, message, object = null}) => ({
 		code: 'deletes-data',
 		message: `${message} ${liveKeepPolicyHint}`,
 		object,
@@ -32,10 +31,7 @@ const checkConsequences: ApplyCheck = (facts, changes, objects) =>
 	}));
 
 const checkAbsentData: ApplyCheck = (facts, {dropped}) => {
-	const absent = dropped.filter(({address}) => {
-		const live = facts.live.get(address);
-		return live?.known === true && live.value === null;
-	});
+	const absent = dropped.filter(({address}) => isAbsent(facts.live.get(address)));
 	return predictConsequences(absent.map(object => ({before: toStoredResource(object), after: null})))
 		.filter(({isDirect, kind}) => isDirect && kind !== 'values')
 		.map(({object}) => ({
@@ -54,26 +50,12 @@ export const checkOwnershipTakeover: ApplyCheck = (facts, {created}, objects) =>
 	return objects
 		.filter(object => object.change === 'patch' && object.live !== null && object.owner !== getOwnerName(facts))
 		.flatMap(({address, owner}): Blocker[] => {
-			if (owner !== null) {
-				return [
-					{
-						code: 'takes-over',
-						message: `This resource now belongs to release ${owner}. Helm will take it over without warning.`,
-						object: address,
-					},
-				];
-			}
-
-			return createdAddresses.has(address)
-				? [
-						{
-							code: 'takes-over',
-							message:
-								'This resource already exists and belongs to no release. ' +
-								'Helm will overwrite it and take it over without warning.',
-							object: address,
-						},
-					]
+			const message =
+				owner === null
+					? 'This resource already exists and belongs to no release. Helm will overwrite it and take it over without warning.'
+					: `This resource now belongs to release ${owner}. Helm will take it over without warning.`;
+			return owner !== null || createdAddresses.has(address)
+				? [{code: 'takes-over', message, object: address}]
 				: [];
 		});
 };
@@ -135,36 +117,20 @@ const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
 	});
 
 /** Helm reads each resource with the user's credentials before writing it. */
-const checkRollbackResourcesReadable: ApplyCheck = ({live, backend}) =>
-	backend === 'folder'
-		? []
-		: live
-				.entries()
-				.flatMap(([address, found]): Blocker[] =>
-					found.known
-						? []
-						: [
-								{
-									code: 'object-unread',
-									...(found.why === 'forbidden' && {subcode: 'permission'}),
-									message:
-										found.why === 'forbidden'
-											? `You lack permission to ${found.verb ?? 'read this resource'}, so ` +
-												'the change cannot be previewed. ' +
-												'Helm uses your credentials and will fail on it.'
-											: 'The resource could not be read, so the change cannot be previewed.',
-									object: address,
-								},
-							],
-				)
-				.toArray();
+const checkRollbackResourcesReadable: ApplyCheck = facts =>
+	checkResourcesRead(facts, [...facts.live.keys()], found =>
+		found.why === 'forbidden'
+			? `You lack permission to ${found.verb ?? 'read this resource'}, so the change cannot be previewed. ` +
+				'Helm uses your credentials and will fail on it.'
+			: 'The resource could not be read, so the change cannot be previewed.',
+	);
 
 /**
  * Helm overwrites a replica count set by an autoscaler, which terminates pods until the autoscaler reacts. A manifest
  * without `replicas` resets it to 1 (verified on Helm 3 and 4).
  */
 export const checkAutoscaledReplicas: ApplyCheck = ({clusterContext}, _changes, objects) =>
-	objects.flatMap(({address, kind, fields, live}): Blocker[] => {
+	objects.flatMap(({address, kind, name, fields}): Blocker[] => {
 		const field = fields.find(
 			({path, outcome}) => outcome === 'restored' && formatFieldPath(path) === 'spec.replicas',
 		);
@@ -172,8 +138,7 @@ export const checkAutoscaledReplicas: ApplyCheck = ({clusterContext}, _changes, 
 			return [];
 		}
 
-		const name = isApiObject(live) ? getStringField(getObjectField(live, 'metadata'), 'name') : null;
-		const scaler = name === null ? null : clusterContext.scaledByAutoscaler(kind, name);
+		const scaler = clusterContext.scaledByAutoscaler(kind, name);
 		const isScaled = field.owner?.manager === 'kube-controller-manager' && field.owner.subresource === 'scale';
 		const desiredReplicas = typeof field.after === 'number' ? field.after : 1;
 		return (scaler !== null || isScaled) && field.before > desiredReplicas

@@ -7,9 +7,12 @@ import {backupPlanFileName, getBackupFileName, getResourceBackupPath} from '../.
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
+import {compact} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ProgressStep} from '../../shared/progress.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
+import {formatReleaseArgument} from '../plan/commands.ts';
+import {formatHookLabel} from '../plan/hooks.ts';
 import {
 	diagnosisFileName,
 	serializeBackupPlan,
@@ -17,15 +20,13 @@ import {
 	type SavedDiagnosis,
 } from '../plan/saved-plan.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
-import {getAcknowledgedCodes, type Plan} from '../plan/types.ts';
+import {getAcknowledgedCodes, type Plan, listResourcePatches} from '../plan/types.ts';
 import {failStalePlan} from './verify.ts';
 
-/** The fields of a journal entry that do not come from the plan or session. */
 type JournalEntryInput = Pick<JournalEntry, 'step' | 'result' | 'reason' | 'details' | 'verdict' | 'intent'> & {
 	readonly action?: string;
 };
 
-/** Formats an error for a journal entry's `details`. */
 export const formatErrorDetails = ({message, hint}: AppError): readonly string[] =>
 	hint === null ? [message] : [message, hint];
 
@@ -41,7 +42,7 @@ export const writeJournal = async (
 		context: cluster.context,
 		server: cluster.server,
 		person: getCachedUsername(session),
-		release: `${release.namespace ?? cluster.namespace}/${release.name}`,
+		release: formatReleaseArgument({release, cluster}),
 		action,
 		digest,
 		...fields,
@@ -69,6 +70,9 @@ export async function writeWithJournal<T>(
 	return written;
 }
 
+const listDeletedByWrites = (steps: Plan['steps']): readonly string[] =>
+	listResourcePatches({steps}).flatMap(({operation, object}) => (operation === 'delete' ? [object] : []));
+
 /** Names what the plan deletes and the keys that it overwrites, but no values. */
 export const listPlannedLosses = ({
 	objects,
@@ -79,9 +83,7 @@ export const listPlannedLosses = ({
 	const deleted = [
 		...consequences.flatMap(({object, isDeleted}) => (isDeleted ? [object] : [])),
 		...objects.flatMap(({address, change}) => (change === 'delete' ? [address] : [])),
-		...steps.flatMap(({patch}) =>
-			patch?.subject === 'object' && patch.operation === 'delete' ? [patch.object] : [],
-		),
+		...listDeletedByWrites(steps),
 	];
 	return [
 		...new Set(deleted.map(address => `Deletes ${address}`)),
@@ -96,16 +98,14 @@ export const listPlannedLosses = ({
 							`Changes ${typeof key === 'string' ? `key ${key}` : 'all keys'} of ${address}`,
 					),
 			),
-		...hooks.map(hook => `Runs hook ${hook}`),
+		...hooks.map(run => `Runs hook ${formatHookLabel(run)}`),
 	];
 };
 
 const describeIntent = ({invocation, steps, records}: Plan): Intent => ({
 	...(invocation && {invocation}),
 	changingSteps: steps.filter(({id}) => id === 'write' || id === 'run').length,
-	deletes: steps.flatMap(({patch}) =>
-		patch?.subject === 'object' && patch.operation === 'delete' ? [patch.object] : [],
-	),
+	deletes: listDeletedByWrites(steps),
 	latestRevision: Math.max(0, ...records.map(({revision}) => revision ?? 0)),
 });
 
@@ -118,10 +118,9 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 	const locked = plan.steps.some(({id}) => id === 'watch');
 	const acknowledged = getAcknowledgedCodes(plan);
 	const deletions = listPlannedLosses(plan);
-	const lines: JournalEntryInput[] = [
-		...(clientDead !== null && locked
-			? [{action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)}]
-			: []),
+	const lines: JournalEntryInput[] = compact([
+		clientDead !== null &&
+			locked && {action: 'client-dead', step: null, result: 'declared', reason: redactor.text(clientDead)},
 		{
 			step: null,
 			result: 'started',
@@ -129,7 +128,7 @@ export const recordActionStart = async (session: Session, plan: Plan): Promise<R
 			...(deletions.length > 0 && {details: deletions}),
 			intent: describeIntent(plan),
 		},
-	];
+	]);
 	for (const line of lines) {
 		const written = await writeJournal(session, plan, line);
 		if (!written.ok) {
@@ -174,9 +173,7 @@ export async function* backUpRelease(
 ): AsyncGenerator<ProgressStep, Result<BackupLocation>, void> {
 	const {revisions} = history;
 	const records: StoredRecord[] = [];
-	for (const {
-		record: {object},
-	} of revisions) {
+	for (const {object} of revisions.map(({record}) => record)) {
 		yield {kind: 'progress', what: 'backing up release records', done: records.length, total: revisions.length};
 		const read = await session.store.read(object, signal);
 		if (!read.ok) {
@@ -186,10 +183,8 @@ export async function* backUpRelease(
 		records.push(read.value);
 	}
 
-	const changes = diffPinnedRecords(
-		plan.records,
-		records.map(({object: {name, uid, resourceVersion}}) => ({name, uid, resourceVersion})),
-	);
+	const current = records.map(({object}) => object);
+	const changes = diffPinnedRecords(plan.records, current);
 	if (changes.length > 0) {
 		return failStalePlan(changes);
 	}

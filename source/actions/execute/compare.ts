@@ -7,6 +7,8 @@ import type {Session} from '../../session/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
+import {neverAborted} from '../../shared/progress.ts';
+import {isChangedByPlan} from '../plan/build.ts';
 import {compareWithManifest} from '../plan/predict.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
@@ -71,13 +73,14 @@ export async function compareWithPlan(
 	{cluster, redactor}: Session,
 	{objects}: Plan,
 ): Promise<readonly PlanDifference[]> {
-	const changed = objects.filter(({change}) => ['create', 'patch', 'recreate', 'delete'].includes(change));
+	const changed = objects.filter(object => isChangedByPlan(object));
 	// The plans that edit only metadata have no predicted state. Their writes are read back instead.
 	const known = changed.filter(({change, live, wanted}) => (change === 'delete' ? live : wanted) !== null);
 	const names = known.map(({address, live, wanted}) => ({address, ...getLiveObjectName(live ?? wanted)}));
-	const {signal} = new AbortController();
 	const found =
-		cluster === null || names.length === 0 ? null : await readResourcesByAddress(names, cluster, redactor, signal);
+		cluster === null || names.length === 0
+			? null
+			: await readResourcesByAddress(names, cluster, redactor, neverAborted);
 	return changed.flatMap((object): readonly PlanDifference[] => {
 		const actual = found?.get(object.address);
 		if (actual?.known === true) {

@@ -3,6 +3,7 @@ import {isRollbackTo} from '../../release/history/revisions.ts';
 import {isPending} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {capitalize} from '../../shared/format.ts';
+import {quoteTriageCommand} from '../plan/commands.ts';
 import type {PinnedRecord, Plan} from '../plan/types.ts';
 
 /** A change to the release records made by another client. */
@@ -20,7 +21,7 @@ export type ObservedRecord = PinnedRecord & {
 	readonly status: string | null;
 };
 
-const findAddedRecords = <T extends {readonly name: string}>(
+const listRecordsNotIn = <T extends {readonly name: string}>(
 	pinned: readonly PinnedRecord[],
 	current: readonly T[],
 ): readonly T[] => {
@@ -41,6 +42,11 @@ const findUnexpectedDeletions = (
 export const formatOptionalRevision = (revision: number | null): string =>
 	revision === null ? 'an unnumbered revision' : `revision ${revision}`;
 
+const describeDeletion = ({revision}: PinnedRecord, when: string): ConcurrentWrite => ({
+	revision,
+	what: `The record of ${formatOptionalRevision(revision)} was deleted${when}.`,
+});
+
 /** The statuses that Helm gives to existing revisions during an action. */
 const isOwnStatus = (action: string, status: string | null): boolean =>
 	status === 'superseded' || (action === 'uninstall' && (status === 'uninstalling' || status === 'uninstalled'));
@@ -51,7 +57,7 @@ const isOwnStatus = (action: string, status: string | null): boolean =>
  */
 export const findWritesBeforeHelm = (plan: Plan, current: readonly ObservedRecord[]): readonly ConcurrentWrite[] => {
 	const {action, records, from} = plan;
-	const added = findAddedRecords(records, current).toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0));
+	const added = listRecordsNotIn(records, current).toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0));
 	const own =
 		added.findLast(({status}) => status === `pending-${action}`) ??
 		added.find(({revision}) => revision === (from ?? 0) + 1);
@@ -69,14 +75,10 @@ export const findWritesBeforeHelm = (plan: Plan, current: readonly ObservedRecor
 				`Another client ${added.includes(record) ? 'created' : 'updated'} ${formatOptionalRevision(record.revision)} ` +
 				`(${record.status ?? 'no status'}) between the preview and Helm's first write.`,
 		})),
-		...findUnexpectedDeletions(plan, current).map(({revision}) => ({
-			revision,
-			what: `The record of ${formatOptionalRevision(revision)} was deleted after the preview.`,
-		})),
+		...findUnexpectedDeletions(plan, current).map(record => describeDeletion(record, ' after the preview')),
 	];
 };
 
-/** The revisions created since planning, newest first. */
 export const listNewRevisions = ({records}: Plan, {revisions}: History): readonly Revision[] =>
 	revisions.filter(({record}) => records.every(({name}) => name !== record.object.name));
 
@@ -97,7 +99,7 @@ const describeOtherRevision = (
 		return {revision, what};
 	}
 
-	const diff = `\`helm-triage diff ${cluster.namespace}/${release.name} ${revision} ${own.revision}\``;
+	const diff = quoteTriageCommand({release}, `diff ${cluster.namespace}/${release.name} ${revision} ${own.revision}`);
 	return (revision ?? 0) < (own.revision ?? 0)
 		? {
 				revision,
@@ -118,10 +120,7 @@ export const findWritesDuringHelm = (plan: Plan, after: History, own: Revision |
 	...findUnexpectedDeletions(
 		plan,
 		after.revisions.map(({record}) => record.object),
-	).map(({revision}) => ({
-		revision,
-		what: `The record of ${formatOptionalRevision(revision)} was deleted during the ${plan.action}.`,
-	})),
+	).map(record => describeDeletion(record, ` during the ${plan.action}`)),
 ];
 
 /**
@@ -192,12 +191,7 @@ export const findLateWrites = (
 					: `The record of ${formatOptionalRevision(revision)} was updated from ${old.status ?? 'no status'} to ${status ?? 'no status'}.`;
 			return old?.resourceVersion === resourceVersion && old.uid === uid ? [] : [{revision, what}];
 		}),
-		...baseline
-			.filter(({name}) => current.every(record => record.name !== name))
-			.map(({revision}): ConcurrentWrite => ({
-				revision,
-				what: `The record of ${formatOptionalRevision(revision)} was deleted.`,
-			})),
+		...listRecordsNotIn(current, baseline).map(record => describeDeletion(record, '')),
 	];
 };
 
@@ -215,7 +209,7 @@ export const classifyLaterChanges = (
 	current: readonly ObservedRecord[],
 ): LaterChanges => {
 	const newest = Math.max(0, ...baseline.map(({revision}) => revision ?? 0));
-	const added = findAddedRecords(baseline, current).filter(({revision}) => (revision ?? 0) > newest);
+	const added = listRecordsNotIn(baseline, current).filter(({revision}) => (revision ?? 0) > newest);
 	if (added.length === 0 || (newest === 0 && added.every(({revision}) => revision !== 1))) {
 		return {deploys: [], late: findLateWrites(baseline, current)};
 	}

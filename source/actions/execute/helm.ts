@@ -1,7 +1,7 @@
 import {notConfirmed} from '../../audit/entries.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
+import {type AsyncTask, type TaskUpdate, neverAborted} from '../../shared/progress.ts';
 import {fail, type AppError} from '../../shared/result.ts';
 import {describeLostValues} from '../plan/backup.ts';
 import type {Plan} from '../plan/types.ts';
@@ -49,8 +49,7 @@ async function* readStateAfterHelm<P extends Plan>(
 	yield {kind: 'partial', value: outcome};
 	const {plan, before} = outcome;
 	// Ignore the caller's signal: if the interruption left the release pending, the user needs to see that.
-	const {signal} = new AbortController();
-	const loaded = yield* loadHistoryOrEmpty(session, before.release, signal);
+	const loaded = yield* loadHistoryOrEmpty(session, before.release, neverAborted);
 	if (!loaded.ok) {
 		return outcome;
 	}

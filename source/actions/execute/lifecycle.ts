@@ -14,7 +14,6 @@ import {collectReleaseFacts} from '../../triage/pipeline.ts';
 import type {Facts, Triage} from '../../triage/types.ts';
 import {describeLostValues, listResourceBackups} from '../plan/backup.ts';
 import {pinRecords} from '../plan/build.ts';
-import {completeCommands} from '../plan/commands.ts';
 import {toSavedDiagnosis} from '../plan/saved-plan.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import {getUnacknowledgedBlockers, type Plan} from '../plan/types.ts';
@@ -186,9 +185,7 @@ export async function* finishRun<T extends BaseOutcome>(
 	conflict: AppError | null,
 ): AsyncTask<T> {
 	const {plan} = completed;
-	const facts = [...completed.facts, ...describeLostValues(plan, completed.backupId)].map(fact =>
-		completeCommands(plan, fact),
-	);
+	const facts = [...completed.facts, ...describeLostValues(plan, completed.backupId)];
 	const comparison = await compareResult(session, completed);
 	const details = comparison.status === 'as-planned' ? facts : [describeComparison(comparison), ...facts];
 	const journaled = await writeJournal(session, plan, {

@@ -1,13 +1,14 @@
 import {findOwner} from '../../graph/owners.ts';
 import {getUid, isPodReady, isTerminating} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
-import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {countRolledOutPods, getDesiredPods, isObserved, isPodOutdated} from '../../kubernetes/workloads.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Session} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
-import {isJsonEqual, isMapping, type Mapping} from '../../shared/json.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {isJsonEqual, type Mapping} from '../../shared/json.ts';
+import {ok, type AppError, type Result} from '../../shared/result.ts';
+import {readLiveResource, listWorkloadPods} from '../plan/facts.ts';
 import {writeWithJournal} from './audit.ts';
 import type {Plan, PlannedObject} from '../plan/types.ts';
 import type {PodProgress} from '../recovery/types.ts';
@@ -15,19 +16,6 @@ import {listPodInputs} from '../apply/config-readers.ts';
 import {isPodStuck} from '../apply/pods.ts';
 import {writeResource} from './write.ts';
 import {isPodDeletion} from '../plan/pod-steps.ts';
-import {listWorkloadPods} from '../recovery/workload-pods.ts';
-
-const readLive = async (
-	{cluster}: Session,
-	target: ObjectName,
-	signal: AbortSignal,
-): Promise<Result<Mapping | null>> => {
-	const [response = fail('read-only', 'There is no cluster connection.')] =
-		(await cluster?.read([target], signal)) ?? [];
-	return response.ok
-		? ok(response.value.found === 'here' && isMapping(response.value.value) ? response.value.value : null)
-		: response;
-};
 
 export const hasControllers = async ({backend, cluster}: Session): Promise<boolean> =>
 	backend === 'cluster' || (await cluster?.simulatesRollouts?.()) === true;
@@ -40,7 +28,7 @@ export const readPodProgress = async (
 ): Promise<PodProgress | null> => {
 	const progress = {ready: 0, total: 0};
 	for (const {workload, strategy} of rollouts) {
-		const live = await readLive(session, workload, signal);
+		const live = await readLiveResource(session, workload, signal);
 		if (!live.ok || live.value === null) {
 			return null;
 		}
@@ -77,7 +65,7 @@ const readRestoredWorkload = async (
 ): Promise<Mapping | null> => {
 	const inputs = await Promise.all(
 		listPodInputs(workload, objects).map(async object => {
-			const live = await readLive(session, getLiveObjectName(object.live), signal);
+			const live = await readLiveResource(session, getLiveObjectName(object.live), signal);
 			return live.ok && live.value !== null && isApplied(object, live.value) ? live.value : null;
 		}),
 	);
@@ -94,7 +82,7 @@ export async function attemptPodStep(
 	signal: AbortSignal,
 ): Promise<Result<PodStepResult> | null> {
 	const label = `${patch.target.kind}/${patch.target.name}`;
-	const read = await readLive(session, patch.target, signal);
+	const read = await readLiveResource(session, patch.target, signal);
 	if (!read.ok) {
 		return null;
 	}

@@ -4,7 +4,7 @@ import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
-import type {TaskUpdate} from '../../shared/progress.ts';
+import {type TaskUpdate, neverAborted} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {formatHelmCommand} from '../plan/commands.ts';
 import {summarizePlannedChange} from '../plan/format.ts';
@@ -17,9 +17,6 @@ import {startHelm, type HelmInvocation, type HelmProgress, type RunningHelm} fro
 import {verifyPlanIsCurrent} from './verify.ts';
 import {waitForPrerequisite} from './wait.ts';
 import {applyPlannedWrite, type ExpectedWriteState, type WriteSource} from './write.ts';
-
-/** A write that was already sent cannot be canceled, and a half-applied plan is worse than a completed one. */
-const {signal: neverAborted} = new AbortController();
 
 type StepInputs = Pick<ExpectedWriteState, 'targets'> & {
 	/** Needed by a plan that writes release records. */
@@ -66,7 +63,8 @@ async function restoreDeleted(
 
 /**
  * Verifies the cluster and the release records before each step, and stops at the first failure. Steps that follow
- * Helm run while it waits, because it waits for the very pods that they replace. Aborting interrupts only Helm.
+ * Helm run while it waits, because it waits for the very pods that they replace. Aborting interrupts only Helm:
+ * a write that was already sent cannot be canceled, and a half-applied plan is worse than a completed one.
  */
 export async function* runSteps<O extends BaseOutcome>(
 	session: Session,
@@ -96,7 +94,7 @@ export async function* runSteps<O extends BaseOutcome>(
 	async function runWrite(step: PlanStep, patch: PlannedPatch): Promise<Result<unknown>> {
 		const entry = {object: patch.object, reason: formatPatchForJournal({...step, patch}, session)};
 		const written = await writeWithJournal(session, plan, entry, async () =>
-			applyPlannedWrite({session, source, outcome}, {...step, patch}, state),
+			applyPlannedWrite(session, {...step, patch}, outcome, {...state, source}),
 		);
 		if (!written.ok) {
 			const failure = {saved: targets.get(patch.object), problem: written.problem};

@@ -4,6 +4,7 @@ import {parseRecordName} from '../../release/record/storage-object.ts';
 import type {Session} from '../../session/types.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {pinRecord} from '../plan/build.ts';
 import {failUnverifiedPlan, planAndRecordReadErrors} from '../plan/read-errors.ts';
 import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../plan/staleness.ts';
 import {
@@ -20,7 +21,11 @@ const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null 
 	return Number.isSafeInteger(label) && label > 0 ? label : (parseRecordName(name)?.revision ?? null);
 };
 
-/** Reads the current metadata of the release's records in one request. */
+export const toObservedRecord = (object: StoredObject, revision: number | null): ObservedRecord => ({
+	...pinRecord(object, revision),
+	status: object.labels['status'] ?? null,
+});
+
 export const readCurrentRecordStates = async (
 	{store}: Session,
 	{release, cluster}: Plan,
@@ -33,13 +38,7 @@ export const readCurrentRecordStates = async (
 		? ok(
 				listed.value.objects
 					.filter(object => object.driver === release.driver && belongsToRelease(object, release.name))
-					.map(object => ({
-						name: object.name,
-						uid: object.uid,
-						resourceVersion: object.resourceVersion,
-						revision: parseStoredRevisionNumber(object),
-						status: object.labels['status'] ?? null,
-					})),
+					.map(object => toObservedRecord(object, parseStoredRevisionNumber(object))),
 			)
 		: listed;
 };

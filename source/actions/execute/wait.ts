@@ -3,20 +3,20 @@ import {getUid} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import type {Session} from '../../session/types.ts';
+import {neverAborted} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {readLiveResource} from '../plan/facts.ts';
 import type {PlanStep} from '../plan/types.ts';
 
 const maxWaitSeconds = 60;
 
-const {signal: neverAborted} = new AbortController();
-
 async function hasTakenEffect(cluster: Cluster, {operation, target}: ObjectPatch): Promise<boolean> {
-	const [read] = await cluster.read([target], neverAborted);
-	if (read?.ok !== true) {
+	const read = await readLiveResource({cluster}, target, neverAborted);
+	if (!read.ok) {
 		return false;
 	}
 
-	const live = read.value.found === 'here' ? read.value.value : null;
+	const live = read.value;
 	if (operation === 'delete') {
 		return getUid(live) !== target.uid;
 	}

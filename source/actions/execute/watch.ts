@@ -1,9 +1,9 @@
-import type {History} from '../../release/history/types.ts';
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import {drainSteps, type TaskUpdate} from '../../shared/progress.ts';
+import {drainSteps, type TaskUpdate, neverAborted} from '../../shared/progress.ts';
 import type {AppError} from '../../shared/result.ts';
 import {getWatchSeconds} from '../plan/build.ts';
+import {quoteTriageSuggestion} from '../plan/commands.ts';
 import type {Plan} from '../plan/types.ts';
 import {
 	classifyLaterChanges,
@@ -12,18 +12,9 @@ import {
 	type ObservedRecord,
 } from './concurrent-writes.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
-import {readCurrentRecordStates} from './verify.ts';
+import {readCurrentRecordStates, toObservedRecord} from './verify.ts';
 
 const recordPollIntervalSeconds = 5;
-
-const toWatchedRecords = ({revisions}: History): readonly ObservedRecord[] =>
-	revisions.map(({revision, record: {object}}) => ({
-		name: object.name,
-		uid: object.uid,
-		resourceVersion: object.resourceVersion,
-		revision,
-		status: object.labels['status'] ?? null,
-	}));
 
 /** Whether a plan acts on a lock, and so ends with a watch. */
 const needsLateWriteWatch = ({steps}: Plan): boolean => steps.some(({id}) => id === 'watch');
@@ -48,7 +39,7 @@ export async function* watchForLateWrites<T extends BaseOutcome>(
 	}
 
 	const total = getWatchSeconds(session);
-	const initial = after === null ? null : toWatchedRecords(after);
+	const initial = after?.revisions.map(({revision, record}) => toObservedRecord(record.object, revision));
 	let baseline: readonly ObservedRecord[] | undefined = initial?.filter(({name}) => name !== deploying);
 	let changes: LaterChanges = classifyLaterChanges(baseline ?? [], initial ?? []);
 	let elapsedSeconds = 0;
@@ -78,7 +69,7 @@ export async function* watchForLateWrites<T extends BaseOutcome>(
 	// The final summary describes the release as it is now, even if the watch was interrupted.
 	const latest =
 		outcome.concurrentWrites.length > concurrentWrites.length
-			? await drainSteps(loadHistoryOrEmpty(session, plan.release, new AbortController().signal))
+			? await drainSteps(loadHistoryOrEmpty(session, plan.release, neverAborted))
 			: null;
 	return {outcome: latest?.ok ? {...outcome, after: latest.value} : outcome, late: changes.late};
 }
@@ -94,9 +85,7 @@ export const createLateWriteError = (
 		`${completed}, but another client is changing this release: ` +
 		lateWrites.map(({what}) => what).join(' ') +
 		(needsLateWriteWatch(plan) ? ' The client that held the lock may still be running.' : ''),
-	hint:
-		`Make sure that the other client has exited, then run \`helm-triage triage ` +
-		`${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
+	hint: `Make sure that the other client has exited, then run ${quoteTriageSuggestion(plan)}.`,
 });
 
 /** The journal's one-line summary of a completed action: concurrent writes and a skipped watch. */

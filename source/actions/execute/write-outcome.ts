@@ -5,15 +5,17 @@ import type {History} from '../../release/history/types.ts';
 import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {isReversible} from '../../session/backups.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
+import {compact} from '../../shared/format.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
+import {quoteTriageCommand} from '../plan/commands.ts';
+import {keepLast} from '../plan/context.ts';
 import {describeSteps, type BaseOutcome} from './helm-outcome.ts';
 import {resumesFlux} from '../plan/flux-steps.ts';
-import type {Plan, PlanStep} from '../plan/types.ts';
+import {type Plan, type PlanStep, listPatches, listResourcePatches} from '../plan/types.ts';
 import {changesOnlyManagers, formatRecordAddress, splitRecordChanges} from '../plan/writes.ts';
 
-/** The state of a plan that writes directly to the Kubernetes API. */
 export type WriteOutcome = BaseOutcome & {
 	/** The target resources at backup time, keyed by address. Null means that the resource did not exist. */
 	readonly targets: ReadonlyMap<string, JsonValue>;
@@ -75,11 +77,9 @@ export const findUnappliedWrites = (
 	{plan, after, targetsAfter}: WriteOutcome,
 	responses: WriteOutcome['targets'],
 ): readonly string[] => {
-	const patches = plan.steps.flatMap(({patch}) => (patch === null ? [] : [patch]));
+	const patches = listPatches(plan).filter(patch => !changesOnlyManagers(patch));
 	// Only the last write of values to each resource is verified.
-	const last = new Map(patches.filter(patch => !changesOnlyManagers(patch)).map(patch => [patch.object, patch]))
-		.values()
-		.toArray();
+	const last = keepLast(patches, ({object}) => object);
 	const predicted = new Set(
 		plan.objects.filter(object => object.predicted !== undefined).map(({address}) => address),
 	);
@@ -96,28 +96,20 @@ export const findUnappliedWrites = (
 		.map(({object}) => object);
 };
 
-const describeWriteTargets = ({steps}: Plan): string => {
-	const subjects = new Set(steps.flatMap(({patch}) => (patch === null ? [] : [patch.subject])));
-	return subjects.has('object')
-		? subjects.has('record')
-			? 'release records and resources'
-			: 'resources'
-		: 'release records';
-};
-
 const hasRecordWrites = ({steps}: Plan): boolean => steps.some(({patch}) => patch?.subject === 'record');
 
+const describeWriteTargets = (plan: Plan): string =>
+	listResourcePatches(plan).length === 0
+		? 'release records'
+		: `${hasRecordWrites(plan) ? 'release records and ' : ''}resources`;
+
 const describeTerminatingResources = ({plan, targetsAfter}: WriteOutcome): readonly string[] =>
-	plan.steps.flatMap(({patch}) => {
-		const current =
-			patch?.subject === 'object' && patch.operation === 'delete'
-				? (targetsAfter?.get(patch.object) ?? null)
-				: null;
-		const deletion = current === null ? null : getPendingDeletion(current);
+	listResourcePatches(plan).flatMap(({operation, object}) => {
+		const deletion = operation === 'delete' ? getPendingDeletion(targetsAfter?.get(object) ?? null) : null;
 		return deletion === null
 			? []
 			: [
-					`${patch!.object} is ` +
+					`${object} is ` +
 						`terminating${deletion.finalizers.length === 0 ? '' : ` and remains until ${deletion.finalizers.join(' and ')} ${deletion.finalizers.length === 1 ? 'is' : 'are'} removed`}.`,
 				];
 	});
@@ -134,7 +126,9 @@ export const listCompletedSteps = ({plan, written}: WriteOutcome): readonly Plan
 
 const describeBackup = (outcome: WriteOutcome, promise: string): readonly string[] => {
 	const {plan, backup, backupId, written} = outcome;
-	const undo = canUndo(listCompletedSteps(outcome)) ? ` \`helm-triage undo ${backupId}\` ${promise}.` : '';
+	const undo = canUndo(listCompletedSteps(outcome))
+		? ` ${quoteTriageCommand(plan, `undo ${backupId}`)} ${promise}.`
+		: '';
 	return backup === null || written.length === 0
 		? []
 		: [`The original ${describeWriteTargets(plan)} are backed up in ${backup}.${undo}`];
@@ -147,21 +141,19 @@ export const describeCompletedWrites = (outcome: WriteOutcome): readonly string[
 		return [`Completed steps: ${outcome.written.join('; ')}.`, ...concurrentWrites.map(({what}) => what)];
 	}
 
-	return [
+	return compact([
 		// The release looks healthy whether or not the command that Helm refused has been repeated.
-		...(plan.action === 'adopt'
-			? ['Nothing was deployed. Run the Helm command that needs these resources again.']
-			: []),
+		plan.action === 'adopt' && 'Nothing was deployed. Run the Helm command that needs these resources again.',
 		...(after === null
 			? ['The release records could not be read afterward.']
 			: hasRecordWrites(plan)
 				? describeCurrentReleaseState(after)
 				: []),
-		...(targetsAfter === null ? ['The resources could not be read afterward.'] : []),
+		targetsAfter === null && 'The resources could not be read afterward.',
 		...describeTerminatingResources(outcome),
 		...concurrentWrites.map(({what}) => what),
 		...describeBackup(outcome, 'restores them unless the release has changed since'),
-	];
+	]);
 };
 
 export const describeInterruptedWrites = (outcome: WriteOutcome): readonly string[] => {

@@ -1,16 +1,19 @@
 import {getUid} from '../../kubernetes/fields.ts';
-import {parseLiveObjectMetadata, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {parseLiveObjectMetadata, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import {listAllChanges, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
 import {rewriteRecord} from '../../release/record/encode.ts';
-import type {PlannedPatch, RecordContent, RecordPatch, ReleaseRecordWriter} from '../../release/storage/types.ts';
+import type {PlannedPatch, RecordContent, RecordPatch} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
 import {resolveJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {neverAborted} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {pinRecord} from '../plan/build.ts';
+import {readLiveResource} from '../plan/facts.ts';
 import {failStalePlan, readCurrentRecordStates} from './verify.ts';
 import {diffClusterIdentity, diffPinnedRecords} from '../plan/staleness.ts';
-import type {PinnedRecord, Plan, PlanStep} from '../plan/types.ts';
+import {type PinnedRecord, type Plan, type PlanStep, listResourcePatches} from '../plan/types.ts';
 import {isPodDeletion} from '../plan/pod-steps.ts';
 import type {BaseOutcome} from './helm-outcome.ts';
 import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolatileFields} from '../plan/writes.ts';
@@ -18,16 +21,13 @@ import {changesOnlyManagers, getPatchRecordName, splitRecordChanges, stripVolati
 /** Live resources by address. Null means that the resource does not exist. */
 type WriteTargets = ReadonlyMap<string, JsonValue>;
 
-const listPlannedResourcePatches = ({steps}: Pick<Plan, 'steps'>): readonly ObjectPatch[] =>
-	steps.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
-
 /** Reads each resource that the plan modifies. Fails with the first read error. */
 export const readWriteTargets = async (
 	session: Session,
 	plan: Pick<Plan, 'steps'>,
 	signal: AbortSignal,
 ): Promise<Result<WriteTargets>> => {
-	const targets = new Map(listPlannedResourcePatches(plan).map(({object, target}) => [object, target]));
+	const targets = new Map(listResourcePatches(plan).map(({object, target}) => [object, target]));
 	if (targets.size === 0) {
 		return ok(new Map());
 	}
@@ -84,7 +84,7 @@ const describeTargetChanges = (patch: ObjectPatch, current: JsonValue, isFirst: 
  * resourceVersion. Later writes to the same resource build on the first, so they are verified just before they run.
  */
 export const verifyWriteTargets = (plan: Pick<Plan, 'steps'>, targets: WriteTargets): Result<null> => {
-	const patches = listPlannedResourcePatches(plan);
+	const patches = listResourcePatches(plan);
 	const recreated = new Set(plan.steps.filter(({isPrerequisite}) => isPrerequisite === true).map(({patch}) => patch));
 	const changes = patches.flatMap(patch => {
 		const isFirst = patches.find(({object}) => object === patch.object) === patch;
@@ -125,36 +125,23 @@ export const createPatchWriteSource = (maxBytes: number): WriteSource => ({
 	saved: ({object}) => fail('action-failed', `Cannot recreate ${object}: there is no backup of it.`),
 });
 
-type RecordWriteContext = {
-	readonly session: Session;
-	readonly writer: ReleaseRecordWriter;
-	readonly source: WriteSource;
-};
-
-/** The UID and resourceVersion of each release record after the last write. */
-type ExpectedRecordVersions = readonly PinnedRecord[];
-
-// A write that was already sent cannot be canceled.
-const {signal: neverAborted} = new AbortController();
-
-const toExpectedRecordVersion = (
-	{name, uid, resourceVersion}: StoredObject,
-	revision: number | null,
-): PinnedRecord => ({name, uid, resourceVersion, revision});
-
 /** Creates, patches or deletes one release record and returns the expected versions of all records afterwards. */
 const writeRecord = async (
-	{session: {store}, writer, source}: RecordWriteContext,
+	{store, writer}: Session,
 	patch: RecordPatch,
 	{plan: {release, cluster}, before}: BaseOutcome,
-	pinned: ExpectedRecordVersions,
-): Promise<Result<ExpectedRecordVersions>> => {
+	{source, pinned}: {readonly source: WriteSource | undefined; readonly pinned: readonly PinnedRecord[]},
+): Promise<Result<readonly PinnedRecord[]>> => {
+	if (writer === null || source === undefined) {
+		return fail('read-only', 'Cannot apply the plan in read-only mode.');
+	}
+
 	const name = getPatchRecordName(patch);
 	const others = pinned.filter(record => record.name !== name);
 	if (patch.operation === 'create') {
 		const saved = source.saved(patch);
 		const restored = saved.ok ? await writer.restore(saved.value) : saved;
-		return restored.ok ? ok([...others, toExpectedRecordVersion(restored.value.object, null)]) : restored;
+		return restored.ok ? ok([...others, pinRecord(restored.value.object, null)]) : restored;
 	}
 
 	const expected = pinned.find(record => record.name === name);
@@ -177,24 +164,18 @@ const writeRecord = async (
 		return read.problem.code === 'not-found' ? failStalePlan([`${name} was deleted.`]) : read;
 	}
 
-	const changes = diffPinnedRecords([expected], [toExpectedRecordVersion(read.value.object, null)]);
+	const changes = diffPinnedRecords([expected], [read.value.object]);
 	if (changes.length > 0) {
 		return failStalePlan(changes);
 	}
 
 	const content = source.contentOf(patch, read.value);
 	const written = content.ok ? await writer.rewrite(read.value, content.value) : content;
-	return written.ok ? ok([...others, toExpectedRecordVersion(written.value.object, expected.revision)]) : written;
+	return written.ok ? ok([...others, pinRecord(written.value.object, expected.revision)]) : written;
 };
 
 /** Patches can conflict with status updates, which controllers write every second while pods start. */
 const maxPatchAttempts = 5;
-
-const readPatchTarget = async ({cluster}: Session, {target}: ObjectPatch): Promise<Result<JsonValue>> => {
-	const [response = fail('read-only', 'Cannot apply the plan without a cluster connection.')] =
-		(await cluster?.read([target], neverAborted)) ?? [];
-	return response.ok ? ok(response.value.found === 'here' ? response.value.value : null) : response;
-};
 
 /**
  * Creates, patches or deletes a live resource and returns its new state, or null if deleted. `expected` is the state from the
@@ -225,7 +206,7 @@ export const writeResource = async (
 
 	let written: Result<JsonValue> = failStalePlan([`${patch.object} keeps being modified by another client.`]);
 	for (let attempt = 0; attempt < maxPatchAttempts; attempt += 1) {
-		const current = await readPatchTarget(session, patch);
+		const current = await readLiveResource(session, patch.target, neverAborted);
 		if (!current.ok) {
 			return current;
 		}
@@ -252,35 +233,13 @@ export const writeResource = async (
 };
 
 /** The expected state of release records and resources after the last write. */
-export type ExpectedWriteState = {readonly pinned: ExpectedRecordVersions; readonly targets: WriteTargets};
-
-export async function applyPlannedWrite(
-	{
-		session,
-		source,
-		outcome,
-	}: {readonly session: Session; readonly source: WriteSource | undefined; readonly outcome: BaseOutcome},
-	{patch, isPrerequisite = false}: PlanStep & {readonly patch: PlannedPatch},
-	{pinned, targets}: ExpectedWriteState,
-): Promise<Result<ExpectedWriteState>> {
-	if (patch.subject === 'object') {
-		const written = await writeResource(session, patch, targets.get(patch.object) ?? null, isPrerequisite);
-		return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
-	}
-
-	const {writer} = session;
-	const written =
-		writer === null || source === undefined
-			? fail('read-only', 'Cannot apply the plan in read-only mode.')
-			: await writeRecord({session, writer, source}, patch, outcome, pinned);
-	return written.ok ? ok({pinned: written.value, targets}) : written;
-}
+export type ExpectedWriteState = {readonly pinned: readonly PinnedRecord[]; readonly targets: WriteTargets};
 
 /** Compares record metadata and the cluster identity to find changes that other clients made during our writes. */
 export const findChangesDuringWrites = async (
 	session: Session,
 	{plan}: BaseOutcome,
-	pinned: ExpectedRecordVersions,
+	pinned: readonly PinnedRecord[],
 ): Promise<Result<readonly string[]>> => {
 	const identity =
 		(await session.cluster?.identity(neverAborted)) ??
@@ -294,3 +253,18 @@ export const findChangesDuringWrites = async (
 		? ok([...diffClusterIdentity(plan.cluster, identity.value), ...diffPinnedRecords(pinned, currentRecords.value)])
 		: currentRecords;
 };
+
+export async function applyPlannedWrite(
+	session: Session,
+	{patch, isPrerequisite = false}: PlanStep & {readonly patch: PlannedPatch},
+	outcome: BaseOutcome,
+	{pinned, targets, source}: ExpectedWriteState & {readonly source: WriteSource | undefined},
+): Promise<Result<ExpectedWriteState>> {
+	if (patch.subject === 'object') {
+		const written = await writeResource(session, patch, targets.get(patch.object) ?? null, isPrerequisite);
+		return written.ok ? ok({pinned, targets: new Map([...targets, [patch.object, written.value]])}) : written;
+	}
+
+	const written = await writeRecord(session, patch, outcome, {source, pinned});
+	return written.ok ? ok({pinned: written.value, targets}) : written;
+}

@@ -1,8 +1,9 @@
 import {loadHistoryOrEmpty} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
-import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
+import {type AsyncTask, type TaskUpdate, neverAborted} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {pinRecords} from '../plan/build.ts';
+import {formatReleaseArgument, quoteTriageCommand} from '../plan/commands.ts';
 import {resumesFlux} from '../plan/flux-steps.ts';
 import {diffPinnedRecords} from '../plan/staleness.ts';
 import type {Plan, PlanTarget} from '../plan/types.ts';
@@ -46,7 +47,7 @@ const addPartialWriteDetails = ({code, message, hint}: AppError, outcome: WriteO
 					? 'The HelmRelease stays suspended. Run the same command again to finish, or resume it with the flux action.'
 					: outcome.backupId === null || !canUndo(listCompletedSteps(outcome))
 						? 'The completed steps stay in effect. Run triage, then plan the action again if it is still needed.'
-						: `Run \`helm-triage undo ${outcome.backupId}\` to revert the completed writes.`,
+						: `Run ${quoteTriageCommand(outcome.plan, `undo ${outcome.backupId}`)} to revert the completed writes.`,
 			};
 
 /** Reads back the release records and the modified resources. */
@@ -55,9 +56,8 @@ async function* readStateAfterWrites(
 	outcome: WriteOutcome,
 ): AsyncGenerator<TaskUpdate<WriteOutcome>, WriteOutcome, void> {
 	yield {kind: 'partial', value: {...outcome, phase: 'check'}};
-	const {signal} = new AbortController();
-	const after = yield* loadHistoryOrEmpty(session, outcome.plan.release, signal);
-	const targets = await readWriteTargets(session, outcome.plan, signal);
+	const after = yield* loadHistoryOrEmpty(session, outcome.plan.release, neverAborted);
+	const targets = await readWriteTargets(session, outcome.plan, neverAborted);
 	return {
 		...outcome,
 		phase: 'check',
@@ -65,20 +65,6 @@ async function* readStateAfterWrites(
 		targetsAfter: targets.ok ? targets.value : null,
 	};
 }
-
-/** If no write failed, the missing changes must have been overwritten by another client. */
-const createWriteFailure = (
-	{plan, ...outcome}: WriteOutcome,
-	error: AppError | null,
-	missing: readonly string[],
-): AppError =>
-	error === null
-		? fail(
-				'action-failed',
-				`The API server accepted the writes, but another client has since overwritten them: ${missing.join(', ')}.`,
-				`Check \`helm-triage history ${plan.release.namespace ?? plan.cluster.namespace}/${plan.release.name}\`.`,
-			).problem
-		: addPartialWriteDetails(error, {plan, ...outcome});
 
 /** The record of an upgrade that began between our last write and the check, if nothing else changed. */
 const findNewUpgrade = ({plan, after}: WriteOutcome, pinned: StepResults['pinned']): string | null => {
@@ -124,7 +110,15 @@ async function* verifyWriteResults(
 	}
 
 	yield {kind: 'partial', value: {...checked, phase: 'done', facts: describeInterruptedWrites(checked)}};
-	const failure = createWriteFailure(checked, error, missing);
+	// If no write failed, another client must have overwritten the missing changes.
+	const failure: AppError =
+		error === null
+			? {
+					code: 'action-failed',
+					message: `The API server accepted the writes, but another client has since overwritten them: ${missing.join(', ')}.`,
+					hint: `Check ${quoteTriageCommand(plan, `history ${formatReleaseArgument(plan)}`)}.`,
+				}
+			: addPartialWriteDetails(error, checked);
 	const details = [...formatErrorDetails(failure), ...checked.concurrentWrites.map(({what}) => what)];
 	await writeJournal(session, plan, {
 		step: null,

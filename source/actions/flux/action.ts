@@ -9,7 +9,6 @@ import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok} from '../../shared/result.ts';
 import {checkRedeployment, isLockedByFlux, remediatesByUninstalling, type SpecFacts} from '../../triage/queries.ts';
 import type {Action} from '../action.ts';
-import type {WriteOutcome} from '../execute/write-outcome.ts';
 import {createWriteExecutor} from '../execute/writes.ts';
 import {createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
 import {isDiagnosed, openPlanningSession} from '../plan/facts.ts';
@@ -125,13 +124,6 @@ async function* planFluxOperation(
 	);
 }
 
-const executeFluxOperation = (
-	session: Session,
-	input: FluxRequest & {readonly plan: Plan},
-	signal: AbortSignal,
-): AsyncTask<WriteOutcome> =>
-	thenWaitForFlux(session, createWriteExecutor<FluxRequest>(planFluxOperation)(session, input, signal), signal);
-
 export const flux: Action<FluxRequest> = {
 	name: 'flux',
 	summary: "Suspend, resume or reset a release's Flux HelmRelease",
@@ -175,7 +167,8 @@ export const flux: Action<FluxRequest> = {
 			: ok({kind: 'flux', operation, ...(flags.given('recreate') && {recreate: flags.list('recreate')})});
 	},
 	plan: planFluxOperation,
-	execute: executeFluxOperation,
+	execute: (session, input, signal) =>
+		thenWaitForFlux(session, createWriteExecutor<FluxRequest>(planFluxOperation)(session, input, signal), signal),
 	describe({operation}, {name}) {
 		const {running, done} = verbForms[operation];
 		return {

@@ -1,7 +1,7 @@
 /** Plans `flux NAME reset --recreate`. Flux renders the chart itself, so its last attempt shows what it will create. */
 import {collectRelated} from '../../consequences/collect.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
-import type {Consequence, RelatedLookup} from '../../consequences/types.ts';
+import type {RelatedLookup} from '../../consequences/types.ts';
 import {buildDesiredObject} from '../../drift/desired.ts';
 import type {FluxFacts} from '../../gitops/types.ts';
 import {resolveManifestObjects} from '../../manifest/objects.ts';
@@ -11,11 +11,11 @@ import type {CachedSession} from '../../session/types.ts';
 import {asMapping, isMapping} from '../../shared/json.ts';
 import {checkRedeployment, findLastAttempt, isLockedByFlux} from '../../triage/queries.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
-import type {PlannedObject, PlannedRollout, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
+import type {Plan} from '../plan/types.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
 import {inferRejectionFromDryRun} from '../preflight/dry-run-result.ts';
-import {readUserIdentity} from '../preflight/user.ts';
+import {readUserIdentity} from '../preflight/permissions.ts';
 import {checkRecreation} from '../writes/recreate-checks.ts';
 import {
 	checkNamedResources,
@@ -28,13 +28,8 @@ import {
 } from '../writes/recreate.ts';
 import {predictRecreatedRollout} from '../writes/recreated-pods.ts';
 
-type FluxRecreation = {
-	readonly steps: readonly PlanStep[];
+type FluxRecreation = Required<Pick<Plan, 'steps' | 'consequences' | 'warnings' | 'objects' | 'rollouts'>> & {
 	readonly blockers: readonly Blocker[];
-	readonly consequences: readonly Consequence[];
-	readonly warnings: readonly string[];
-	readonly objects: readonly PlannedObject[];
-	readonly rollouts: readonly PlannedRollout[];
 };
 
 type RecreationInput = {readonly history: History; readonly flux: FluxFacts; readonly names: readonly string[]};
@@ -43,13 +38,13 @@ type RecreationInput = {readonly history: History; readonly flux: FluxFacts; rea
 function checkFluxCanRecreate({history, flux: {helmRelease, failing}}: RecreationInput): readonly Blocker[] {
 	if (isLockedByFlux({history})) {
 		const message = 'The latest revision is pending. Suspend the HelmRelease, and wait for that attempt to end.';
-		return [{code: 'lock-not-stale', message, object: null}];
+		return [{code: 'lock-not-stale', message}];
 	}
 
 	const message =
 		'Flux cannot deploy this release now, so the resource would stay deleted. Run triage for the reason.';
 	return failing.length > 0 || helmRelease.isRemote || ['blocked', 'unobserved'].includes(helmRelease.state)
-		? [{code: 'not-upgradable', message, object: null}]
+		? [{code: 'not-upgradable', message}]
 		: [];
 }
 

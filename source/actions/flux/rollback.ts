@@ -5,27 +5,20 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {triage} from '../../triage/evaluate.ts';
 import {buildTriageCommand, describeGitChange, listSpecChanges} from '../../triage/queries.ts';
-import type {Facts} from '../../triage/types.ts';
-import {buildBasePlan, formatResumeNote, type PlanContext} from '../plan/build.ts';
+import {sealPlan} from '../plan/build.ts';
 import type {RollbackPlan} from '../plan/types.ts';
-import {toPlanBlocker} from '../plan/blocker.ts';
 import {findWriteBlockers} from '../preflight/permissions.ts';
-import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
+import {checkRunningAttempt, explainFluxBlocker, replaceFluxBlocker} from '../preflight/flux.ts';
 import {createFluxStep} from '../plan/flux-steps.ts';
+import type {SuspensionInput} from './suspension.ts';
 
 export const suspendFlag = defineBooleanFlag('suspend', "suspend the release's Flux HelmRelease first");
-
-type FluxRollbackInput = {
-	readonly plan: RollbackPlan;
-	readonly context: PlanContext & {readonly acknowledge: readonly string[]};
-	readonly facts: Facts;
-	readonly suspend: boolean;
-};
 
 /** Returns the plan unchanged if no HelmRelease was read, so that a Flux owner then still blocks it. */
 export async function addFluxSteps(
 	session: Session,
-	{plan, context, facts, suspend}: FluxRollbackInput,
+	plan: RollbackPlan,
+	{facts, suspend, acknowledge}: SuspensionInput,
 	signal: AbortSignal,
 ): Promise<RollbackPlan> {
 	const flux = facts.gitops?.flux;
@@ -38,7 +31,7 @@ export async function addFluxSteps(
 	const isSuspended = helmRelease.state === 'suspended';
 	if (!suspend && !isSuspended) {
 		const message = `Flux manages this release and would undo the rollback. Add --suspend to suspend ${subject} first.`;
-		return {...plan, reasons: plan.reasons.map(reason => (isFluxBlocker(reason) ? {...reason, message} : reason))};
+		return explainFluxBlocker(plan, message);
 	}
 
 	const added = isSuspended ? [] : [createFluxStep(helmRelease, 'suspend')];
@@ -56,18 +49,6 @@ export async function addFluxSteps(
 		`Then resume it${resume === null ? '.' : `: ${resume}`}`,
 	];
 	const rejected = await findWriteBlockers(session, {...plan, steps: added}, signal);
-	const reasons = [
-		...plan.reasons.filter(reason => !isFluxBlocker(reason)),
-		...[...checkRunningAttempt(facts, flux), ...rejected].map(blocker =>
-			toPlanBlocker(blocker, context.acknowledge),
-		),
-	];
-	return {
-		...plan,
-		...buildBasePlan('rollback', plan.release, context, {...plan, reasons, steps}),
-		steps,
-		followUp,
-		notes: plan.notes.filter(note => note !== formatResumeNote('flux')),
-		warnings: [...(plan.warnings ?? []), ...warnings],
-	};
+	const reasons = replaceFluxBlocker(plan, [...checkRunningAttempt(facts, flux), ...rejected], acknowledge);
+	return sealPlan({...plan, reasons, steps, followUp, warnings: [...(plan.warnings ?? []), ...warnings]});
 }

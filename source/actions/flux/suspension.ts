@@ -4,15 +4,18 @@ import {checkSuspensionHolds} from '../../gitops/kustomization.ts';
 import type {Session} from '../../session/types.ts';
 import {checkRedeployment} from '../../triage/queries.ts';
 import type {Facts} from '../../triage/types.ts';
-import {buildBasePlan, formatResumeNote, type PlanContext} from '../plan/build.ts';
-import type {Plan, PlanBlocker} from '../plan/types.ts';
-import {toPlanBlocker} from '../plan/blocker.ts';
+import {nameConfigBackups, sealPlan} from '../plan/build.ts';
+import type {Plan} from '../plan/types.ts';
 import {findWriteBlockers} from '../preflight/permissions.ts';
 import {readConfigsToBackUp} from './backup.ts';
-import {checkRunningAttempt, isFluxBlocker} from '../preflight/flux.ts';
+import {checkRunningAttempt, explainFluxBlocker, replaceFluxBlocker} from '../preflight/flux.ts';
 import {whileSuspended} from '../plan/flux-steps.ts';
 
-type SuspensionInput = {readonly facts: Facts; readonly suspend: boolean; readonly acknowledge: readonly string[]};
+export type SuspensionInput = {
+	readonly facts: Facts;
+	readonly suspend: boolean;
+	readonly acknowledge: readonly string[];
+};
 
 /** Returns the plan unchanged if no HelmRelease was read, so that a Flux owner then still blocks it. */
 export async function addSuspension<P extends Plan>(
@@ -29,8 +32,7 @@ export async function addSuspension<P extends Plan>(
 
 	if (!suspend) {
 		const message = `Flux manages this release. Add --suspend to suspend ${formatHelmRelease(flux.helmRelease)} until the plan is done.`;
-		const explain = (reason: PlanBlocker): PlanBlocker => (isFluxBlocker(reason) ? {...reason, message} : reason);
-		return {...plan, reasons: plan.reasons.map(reason => explain(reason))};
+		return explainFluxBlocker(plan, message);
 	}
 
 	const wrapped = whileSuspended(flux.helmRelease, writes, 'resume');
@@ -42,29 +44,21 @@ export async function addSuspension<P extends Plan>(
 		findWriteBlockers(session, {...plan, steps: wrapped.slice(-1)}, signal),
 		readConfigsToBackUp(session, facts.history, signal),
 	]);
-	const reasons = [
-		...plan.reasons.filter(reason => !isFluxBlocker(reason)),
-		...[...checkRunningAttempt(facts, flux), ...denied].map(blocker => toPlanBlocker(blocker, acknowledge)),
-	];
+	const reasons = replaceFluxBlocker(plan, [...checkRunningAttempt(facts, flux), ...denied], acknowledge);
 	const objects = [
 		...plan.objects,
 		...configs.filter(({address}) => plan.objects.every(object => object.address !== address)),
 	];
-	const context: PlanContext = {
-		...session,
-		protection: session.config.protection,
-		history: facts.history,
-		cluster: plan.cluster,
-	};
-	return {
+	return sealPlan({
 		...plan,
-		...buildBasePlan(plan.action, plan.release, context, {...plan, reasons, steps, objects}),
+		reasons,
+		objects,
+		steps: nameConfigBackups({...plan, steps, objects}),
 		rollouts: plan.rollouts ?? [],
-		notes: plan.notes.filter(note => note !== formatResumeNote('flux')),
 		warnings: [
 			...(plan.warnings ?? []),
 			...checkRedeployment(facts, flux),
 			...checkSuspensionHolds(flux, flux.helmRelease.state !== 'suspended'),
 		],
-	};
+	});
 }

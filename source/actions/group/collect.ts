@@ -1,6 +1,6 @@
 import {findTransitiveDependents} from '../../config/types.ts';
-import {parseReleaseAddress} from '../../release/address.ts';
-import type {History, ReleaseReference} from '../../release/history/types.ts';
+import {parseReleaseAddress, type ReleaseAddress} from '../../release/address.ts';
+import type {History} from '../../release/history/types.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {
@@ -13,7 +13,7 @@ import {
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {ActionRequest} from '../action.ts';
 import {formatErrorDetails} from '../execute/audit.ts';
-import type {PlanBlocker} from '../plan/types.ts';
+import {toPlanBlocker} from '../plan/blocker.ts';
 import {planningInterruptedFailure} from '../preflight/collect.ts';
 import {getAction, getGroupSupport, planAction} from '../registry.ts';
 import {buildGroupNotes, buildGroupPlan, sortReleasesByDependencies} from './plan.ts';
@@ -25,7 +25,7 @@ import {
 	isPreviousRunApplicable,
 	type PreviousGroupRun,
 } from './resume.ts';
-import type {GroupAction, GroupMember, GroupPlan} from './types.ts';
+import type {GroupMember, GroupPlan} from './types.ts';
 
 export type GroupMemberRequest = {
 	/** Null means the current namespace. */
@@ -35,19 +35,13 @@ export type GroupMemberRequest = {
 	readonly to: number | null;
 };
 
-type ResolvedGroupMember = {
-	/** `NAMESPACE/NAME`. */
-	readonly release: string;
-	readonly reference: ReleaseReference;
-	readonly namespace: string;
-	readonly name: string;
-	readonly to: number | null;
-	readonly named: boolean;
-	/** Null if the release has no records. */
-	readonly history: History | null;
-	/** The lookup error, if the release was not found. */
-	readonly missing: Extract<Result<never>, {readonly ok: false}> | null;
-};
+type ResolvedGroupMember = Pick<GroupMember, 'release' | 'reference' | 'to' | 'named'> &
+	ReleaseAddress & {
+		/** Null if the release has no records. */
+		readonly history: History | null;
+		/** The lookup error, if the release was not found. */
+		readonly missing: ReturnType<typeof fail> | null;
+	};
 
 /**
  * Loads the history of each release in a group. A missing release is not an error yet, because an earlier run may have
@@ -108,21 +102,8 @@ type MemberPlanInput = {
 
 type MemberPlanResult = Pick<GroupMember, 'from' | 'to' | 'skip' | 'plan' | 'reasons'>;
 
-const createSkippedMember = (from: number | null, to: number | null, skip: string): MemberPlanResult => ({
-	from,
-	to,
-	skip,
-	plan: null,
-	reasons: [],
-});
-
-const createMissingTargetBlocker = (message: string): PlanBlocker => ({
-	code: 'target-missing',
-	message,
-	object: null,
-	acknowledge: null,
-	acknowledged: false,
-});
+const skip = (from: number | null, to: number | null, reason: string): Result<MemberPlanResult> =>
+	ok({from, to, skip: reason, plan: null, reasons: []});
 
 /**
  * Plans one release of a group, or returns the reason to skip it. A release with no recommended revision gets a blocker
@@ -140,10 +121,9 @@ async function* planGroupMember(
 	const hasRevision = getAction(request.kind).target === 'revision';
 	const previousRun = input.past?.members.get(release) ?? null;
 	if (history === null || group.removesRelease) {
-		const uninstallSkipReason =
-			previousRun === null ? null : getUninstallSkipReason(history, previousRun, input.past!.began);
+		const uninstallSkipReason = previousRun && getUninstallSkipReason(history, previousRun, input.past!.began);
 		if (uninstallSkipReason !== null) {
-			return ok(createSkippedMember(previousRun!.from, null, uninstallSkipReason));
+			return skip(previousRun!.from, null, uninstallSkipReason);
 		}
 	}
 
@@ -153,13 +133,7 @@ async function* planGroupMember(
 
 	// The history cannot show that such an action is done, so a resumed group relies on the journal.
 	if (!hasRevision && !group.removesRelease && previousRun?.ended === 'succeeded') {
-		return ok(
-			createSkippedMember(
-				previousRun.from,
-				null,
-				`it was ${group.verb.past} by the run that began at ${input.past!.began}`,
-			),
-		);
+		return skip(previousRun.from, null, `it was ${group.verb.past} by the run that began at ${input.past!.began}`);
 	}
 
 	const to = hasRevision
@@ -167,7 +141,7 @@ async function* planGroupMember(
 		: null;
 	const rollbackSkipReason = to === null ? null : getRollbackSkipReason(history, to);
 	if (rollbackSkipReason !== null) {
-		return ok(createSkippedMember(history.helmView.last, to, rollbackSkipReason));
+		return skip(history.helmView.last, to, rollbackSkipReason);
 	}
 
 	const memberRequest = group.forMember(request, {to, groupMembers: groupReleases});
@@ -178,13 +152,14 @@ async function* planGroupMember(
 		return ok({from: plan.from, to: plan.to, skip: null, plan, reasons: plan.reasons});
 	}
 
-	const reasons = [createMissingTargetBlocker(formatErrorDetails(planned.problem).join(' '))];
+	const reasons = [
+		toPlanBlocker({code: 'target-missing', message: formatErrorDetails(planned.problem).join(' ')}, []),
+	];
 	return planned.problem.code === 'plan-stopped'
 		? ok({from: history.helmView.last, to, skip: null, plan: null, reasons})
 		: planned;
 }
 
-/** A blocker that the user acknowledged for one release of a group. */
 type GroupAcknowledgement = {
 	/** `NAMESPACE/NAME`. */
 	readonly release: string;
@@ -201,15 +176,8 @@ export type GroupInput = {
 	readonly acknowledge: readonly GroupAcknowledgement[];
 };
 
-const listAdditionalDependents = (session: Session, releases: readonly string[]): readonly string[] => {
-	const known = new Set(releases);
-	const all = new Set(
-		releases.flatMap(release => [...findTransitiveDependents(release, session.config.dependencies)]),
-	);
-	return [...all].filter(release => !known.has(release)).toSorted();
-};
-
-const toGroupMemberRequest = (release: string): GroupMemberRequest => ({...parseReleaseAddress(release), to: null});
+const listMemberNames = (resolved: readonly ResolvedGroupMember[]): readonly string[] =>
+	resolved.map(({release}) => release);
 
 /** `absent` lists dependents that are not installed. */
 type ResolvedGroup = {
@@ -217,7 +185,6 @@ type ResolvedGroup = {
 	readonly absent: readonly ResolvedGroupMember[];
 };
 
-/** Resolves the requested releases and, with `withDependents`, their dependents. */
 async function* resolveGroup(
 	session: Session,
 	{releases, withDependents}: GroupInput,
@@ -229,16 +196,12 @@ async function* resolveGroup(
 		return requested.ok ? ok({located: requested.value, absent: []}) : requested;
 	}
 
-	const dependentNames = listAdditionalDependents(
-		session,
-		requested.value.map(({release}) => release),
+	const known = new Set(listMemberNames(requested.value));
+	const all = new Set(
+		[...known].flatMap(release => [...findTransitiveDependents(release, session.config.dependencies)]),
 	);
-	const dependents = yield* resolveGroupMembers(
-		session,
-		dependentNames.map(release => toGroupMemberRequest(release)),
-		false,
-		signal,
-	);
+	const added = [...all.difference(known)].toSorted().map(release => ({...parseReleaseAddress(release), to: null}));
+	const dependents = yield* resolveGroupMembers(session, added, false, signal);
 	if (!dependents.ok) {
 		return dependents;
 	}
@@ -248,45 +211,6 @@ async function* resolveGroup(
 		absent: dependents.value.filter(({history}) => history === null),
 	});
 }
-
-/** `journal` is the error message if the journal could not be read. */
-type PreviousRunLookup = {readonly past: PreviousGroupRun | null; readonly journal: string | null};
-
-const listMemberNames = (resolved: readonly ResolvedGroupMember[]): readonly string[] =>
-	resolved.map(({release}) => release);
-
-const readPreviousGroupRun = async (
-	{files, location}: Session,
-	{located: resolved, absent}: ResolvedGroup,
-	action: GroupAction,
-): Promise<PreviousRunLookup> => {
-	const read = await files.readJournal();
-	return read.ok
-		? {
-				past: findPreviousGroupRun(
-					read.value.entries,
-					{action, releases: listMemberNames(resolved), absent: listMemberNames(absent)},
-					location,
-				),
-				journal: null,
-			}
-		: {past: null, journal: read.problem.message};
-};
-
-/** Rejects an acknowledgement for a release outside the group. */
-const validateGroupAcknowledgements = (
-	{acknowledge}: GroupInput,
-	resolved: readonly ResolvedGroupMember[],
-): ReturnType<typeof fail> | null => {
-	const unmatched = acknowledge.find(({release}) => resolved.every(member => member.release !== release));
-	return unmatched === undefined
-		? null
-		: fail(
-				'usage',
-				`--acknowledge refers to ${unmatched.release}, which is not in this group.`,
-				`Releases in this group: ${resolved.map(({release}) => release).join(', ')}.`,
-			);
-};
 
 /**
  * Plans one action across several releases, in the dependency order from the config file. Makes no changes.
@@ -303,18 +227,24 @@ export async function* planGroup(session: Session, input: GroupInput, signal: Ab
 
 	const {request, acknowledge, chosen} = input;
 	const action = request.kind;
-	const {past: last, journal: journalError} = await readPreviousGroupRun(session, found.value, action);
+	const journal = await session.files.readJournal();
+	const query = {action, releases: listMemberNames(found.value.located), absent: listMemberNames(found.value.absent)};
+	const last = journal.ok ? findPreviousGroupRun(journal.value.entries, query, session.location) : null;
 	const previousRun = last !== null && isPreviousRunApplicable(last, found.value.located, action) ? last : null;
 	const wasInPreviousRun = ({release}: ResolvedGroupMember): boolean => previousRun?.members.has(release) === true;
 	const resolved = [...found.value.located, ...found.value.absent.filter(member => wasInPreviousRun(member))];
 	const absent = listMemberNames(found.value.absent.filter(member => !wasInPreviousRun(member)));
-	const unmatched = validateGroupAcknowledgements(input, resolved);
-	if (unmatched !== null) {
-		return unmatched;
+	const ids = listMemberNames(resolved);
+	const unmatched = acknowledge.find(({release}) => !ids.includes(release));
+	if (unmatched !== undefined) {
+		return fail(
+			'usage',
+			`--acknowledge refers to ${unmatched.release}, which is not in this group.`,
+			`Releases in this group: ${ids.join(', ')}.`,
+		);
 	}
 
 	const {dependencies} = session.config;
-	const ids = listMemberNames(resolved);
 	const members: GroupMember[] = [];
 	for (const {release, after} of sortReleasesByDependencies(ids, dependencies, action)) {
 		const member = resolved.find(candidate => candidate.release === release)!;
@@ -336,22 +266,8 @@ export async function* planGroup(session: Session, input: GroupInput, signal: Ab
 		members.push({release, reference: member.reference, after, named: member.named, ...planned.value});
 	}
 
-	const resumes = previousRun?.began ?? null;
-	return ok(
-		buildGroupPlan({
-			action,
-			members,
-			notes: buildGroupNotes({
-				action,
-				members,
-				dependencies,
-				absent,
-				past: previousRun,
-				withDependents: input.withDependents,
-				journal: journalError,
-			}),
-			resumes,
-			location: session.location.context ?? session.location.server ?? 'no context',
-		}),
-	);
+	const context = {action, members, past: previousRun, absent, withDependents: input.withDependents};
+	const notes = buildGroupNotes({...context, dependencies, journal: journal.ok ? null : journal.problem.message});
+	const location = session.location.context ?? session.location.server ?? 'no context';
+	return ok(buildGroupPlan({action, members, notes, resumes: previousRun?.began ?? null, location}));
 }

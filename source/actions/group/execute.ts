@@ -1,3 +1,4 @@
+import type {JournalEntry} from '../../audit/journal-format.ts';
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import type {Session} from '../../session/types.ts';
 import {createProgressStep, mapPartials, type AsyncTask, type TaskUpdate} from '../../shared/progress.ts';
@@ -21,17 +22,15 @@ import {getRemainingMembers} from './plan.ts';
 import {formatMemberJournalReason, getGroupJournalAction} from './resume.ts';
 import type {GroupMember, GroupOutcome, GroupPlan} from './types.ts';
 
-/** The caller must redact `reason`. */
-type MemberJournalEntry = {readonly release: string; readonly result: string; readonly reason: string | null};
-
 /**
  * Appends a journal entry under the group's digest, so that a later run can tell which releases belonged to the group.
- * The release's own plan is journaled separately. Errors: `state-unwritable`.
+ * The release's own plan is journaled separately. The caller must redact `reason`.
+ * Errors: `state-unwritable`.
  */
 const writeMemberJournalEntry = async (
 	session: Session,
 	{action, digest, members}: GroupPlan,
-	{release, result, reason}: MemberJournalEntry,
+	{release, result, reason}: Pick<JournalEntry, 'release' | 'result' | 'reason'>,
 ): Promise<Result<null>> => {
 	const cluster = members.map(({plan}) => plan?.cluster).find(identity => identity !== undefined);
 	const {context, server} = cluster ?? session.location;
@@ -49,8 +48,6 @@ const writeMemberJournalEntry = async (
 	});
 };
 
-type GroupExecution = {readonly plan: GroupPlan};
-
 /** Verifies every release before the first one runs, so that a stale plan cannot leave the group half applied. */
 const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortSignal): Promise<Result<null>> => {
 	const allowed = checkPlanCanRun(session, {
@@ -64,17 +61,14 @@ const verifyGroupPlan = async (session: Session, plan: GroupPlan, signal: AbortS
 	for (const member of getRemainingMembers(plan)) {
 		const verified = await verifyPlanIsCurrent(session, member.plan!, signal);
 		if (!verified.ok) {
-			return {
-				ok: false,
-				problem: {...verified.problem, message: `${member.release}: ${verified.problem.message}`},
-			};
+			const {code, message, hint} = verified.problem;
+			return fail(code, `${member.release}: ${message}`, hint);
 		}
 	}
 
 	return signal.aborted ? fail('interrupted', 'Interrupted before anything was run.') : ok(null);
 };
 
-/** Records the group's members in the journal before any of them runs. */
 const journalGroupStart = async (session: Session, plan: GroupPlan): Promise<Result<null>> => {
 	await loadUsername(session);
 	for (const member of plan.members) {
@@ -93,8 +87,6 @@ const journalGroupStart = async (session: Session, plan: GroupPlan): Promise<Res
 	return ok(null);
 };
 
-type GroupRunSteps = AsyncGenerator<TaskUpdate<GroupOutcome>, GroupOutcome, void>;
-
 /**
  * Runs one release of the group, unless a release that must precede it did not succeed.
  * @yields Progress and the group's partial outcome.
@@ -104,7 +96,7 @@ async function* runGroupMember(
 	before: GroupOutcome,
 	member: GroupMember,
 	stopSignal: AbortSignal,
-): GroupRunSteps {
+): AsyncGenerator<TaskUpdate<GroupOutcome>, GroupOutcome, void> {
 	const {release} = member;
 	const blocked = findMemberBlockReason(member, before);
 	if (blocked !== null) {
@@ -151,7 +143,7 @@ async function* runGroupMember(
  */
 export async function* executeGroup(
 	session: Session,
-	{plan}: GroupExecution,
+	{plan}: {readonly plan: GroupPlan},
 	signal: AbortSignal,
 ): AsyncTask<GroupOutcome> {
 	yield createProgressStep('checking for changes since planning');

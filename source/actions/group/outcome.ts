@@ -1,9 +1,9 @@
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
+import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
 import type {AppError, AppErrorCode} from '../../shared/result.ts';
 import {describeComparison} from '../execute/compare.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import {getAction, getGroupSupport} from '../registry.ts';
-import type {GroupAction, GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
+import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome, MemberState} from './types.ts';
 
 /** The PLAN column for one release of a group. */
 export const describeMemberPlan = ({skip, from, to}: GroupMember, {action}: GroupPlan): string => {
@@ -23,46 +23,24 @@ const summarizeMemberError = (text: string): string => {
 };
 
 /** Returns an unredacted phrase that follows the release name, such as `was rolled back`. */
-export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, action: GroupAction): string => {
-	switch (state) {
-		case 'waiting': {
-			return 'is waiting';
-		}
-
-		case 'running': {
-			return outcome === null ? 'is being checked' : `is being ${getGroupSupport(action).verb.past}`;
-		}
-
-		case 'done': {
-			const revision = outcome?.revision ?? null;
-			const done = `was ${getGroupSupport(action).verb.past}${revision === null ? '' : `, creating revision ${revision}`}`;
-			const {comparison, recheck} = outcome ?? {};
-			const deviation =
-				comparison === undefined || comparison.status === 'as-planned' ? [] : [describeComparison(comparison)];
-			const sentences = [...deviation, ...(recheck === undefined ? [] : [recheck.summary])];
-			return sentences.length === 0 ? done : `${done}. ${sentences.join(' ')}`;
-		}
-
-		case 'skipped': {
-			return `was skipped: ${why ?? 'already done'}`;
-		}
-
-		case 'failed': {
-			return `failed: ${summarizeMemberError(why ?? 'no reason given')}`;
-		}
-
-		case 'moved': {
-			return `was not run: ${summarizeMemberError(why ?? 'it changed since planning')}`;
-		}
-
-		case 'blocked': {
-			return `was not run because ${why ?? 'another release failed'}`;
-		}
-
-		case 'not-run': {
-			return `was not run: ${summarizeMemberError(why ?? 'the group was stopped')}`;
-		}
-	}
+export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, action: string): string => {
+	const {past} = getGroupSupport(action).verb;
+	const {revision = null, comparison, recheck} = outcome ?? {};
+	const done = `was ${past}${revision === null ? '' : `, creating revision ${revision}`}`;
+	const sentences = compact([
+		comparison !== undefined && comparison.status !== 'as-planned' && describeComparison(comparison),
+		recheck !== undefined && recheck.summary,
+	]);
+	return {
+		waiting: 'is waiting',
+		running: outcome === null ? 'is being checked' : `is being ${past}`,
+		done: sentences.length === 0 ? done : `${done}. ${sentences.join(' ')}`,
+		skipped: `was skipped: ${why ?? 'already done'}`,
+		failed: `failed: ${summarizeMemberError(why ?? 'no reason given')}`,
+		moved: `was not run: ${summarizeMemberError(why ?? 'it changed since planning')}`,
+		blocked: `was not run because ${why ?? 'another release failed'}`,
+		'not-run': `was not run: ${summarizeMemberError(why ?? 'the group was stopped')}`,
+	}[state];
 };
 
 /** Returns one sentence per release, in execution order. */
@@ -102,10 +80,7 @@ export const getGroupError = (outcome: GroupOutcome): AppError | null => {
 		return null;
 	}
 
-	const {
-		members,
-		plan: {action},
-	} = outcome;
+	const {members, plan} = outcome;
 	const failed = members.filter(({state}) => state === 'failed' || state === 'moved').map(({release}) => release);
 	const doneCount = countMembersInState(members, 'done', 'skipped');
 	const notRunCount = countMembersInState(members, 'not-run', 'blocked', 'waiting');
@@ -113,7 +88,7 @@ export const getGroupError = (outcome: GroupOutcome): AppError | null => {
 		code,
 		message: [
 			`${doneCount} of ${formatCount(members.length, 'release')} ${doneCount === 1 ? 'is' : 'are'} ` +
-				getGroupSupport(action).verb.past +
+				getGroupSupport(plan.action).verb.past +
 				(failed.length === 0 ? '' : `; ${joinWithAnd(failed)} ${failed.length === 1 ? 'is' : 'are'} not`) +
 				`${notRunCount === 0 ? '' : `; ${notRunCount} ${notRunCount === 1 ? 'was' : 'were'} not run`}.`,
 			...describeGroupOutcome({

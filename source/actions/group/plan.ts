@@ -1,12 +1,11 @@
-import {createHash} from 'node:crypto';
 import {findTransitiveDependencies, findTransitiveDependents, type Dependencies} from '../../config/types.ts';
 import {parseReleaseAddress} from '../../release/address.ts';
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
-import {getContextToConfirm, listOwnersToConfirm} from '../plan/build.ts';
+import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {getContextToConfirm, listOwnersToConfirm, hashJson} from '../plan/build.ts';
 import {getPlanVerdict} from '../plan/types.ts';
 import {getAction, getGroupSupport} from '../registry.ts';
 import type {PreviousGroupRun} from './resume.ts';
-import type {GroupAction, GroupMember, GroupPlan} from './types.ts';
+import type {GroupMember, GroupPlan} from './types.ts';
 
 const maxListedNamespaces = 3;
 
@@ -32,19 +31,15 @@ export const getRemainingMembers = ({members}: Pick<GroupPlan, 'members'>): read
  * excluded.
  */
 const computeGroupDigest = ({action, members}: Pick<GroupPlan, 'action' | 'members'>): string =>
-	createHash('sha256')
-		.update(
-			JSON.stringify([
-				action,
-				members.map(({release, after, skip, plan}) => [
-					release,
-					after,
-					skip === null,
-					skip === null ? (plan?.digest ?? null) : null,
-				]),
-			]),
-		)
-		.digest('hex');
+	hashJson([
+		action,
+		members.map(({release, after, skip, plan}) => [
+			release,
+			after,
+			skip === null,
+			skip === null ? (plan?.digest ?? null) : null,
+		]),
+	]);
 
 type GroupPlanInput = Pick<GroupPlan, 'action' | 'members' | 'notes' | 'resumes'> & {
 	/** The kube context name, or the server address if there is no context. */
@@ -75,9 +70,7 @@ export const buildGroupPlan = ({action, members, notes, resumes, location}: Grou
 	};
 };
 
-type GroupNotesInput = {
-	readonly action: GroupAction;
-	readonly members: readonly GroupMember[];
+type GroupNotesInput = Pick<GroupPlan, 'action' | 'members'> & {
 	readonly dependencies: Dependencies;
 	/** Dependents listed in the config file that do not exist in the cluster. */
 	readonly absent: readonly string[];
@@ -94,10 +87,7 @@ const describeExternalDependencies = (
 ): readonly string[] => {
 	const memberNames = new Set(members.map(({release}) => release));
 	return members.flatMap(({release}) => {
-		const external = findTransitiveDependencies(release, dependencies)
-			.values()
-			.filter(dependency => !memberNames.has(dependency))
-			.toArray();
+		const external = [...findTransitiveDependencies(release, dependencies).difference(memberNames)];
 		return external.length === 0
 			? []
 			: [
@@ -107,7 +97,7 @@ const describeExternalDependencies = (
 	});
 };
 
-const describePreviousRun = ({began, complete}: PreviousGroupRun, action: GroupAction): string => {
+const describePreviousRun = ({began, complete}: PreviousGroupRun, action: string): string => {
 	if (!complete) {
 		return `Resuming the run started at ${began}. Its targets are reused for releases that have not changed since.`;
 	}
@@ -126,23 +116,22 @@ export const buildGroupNotes = ({
 	past,
 	withDependents,
 	journal,
-}: GroupNotesInput): readonly string[] => [
-	...(past === null ? [] : [describePreviousRun(past, action)]),
-	...(journal === null
-		? []
-		: [`Cannot check for an earlier run of this group because the local journal is unreadable: ${journal}`]),
-	...(members.length > 1 && members.every(({after}) => after.length === 0)
-		? [
-				'The config file defines no dependencies between these releases. ' +
-					'They run in the order given, and a failure does not block the others.',
-			]
-		: []),
-	...(getGroupSupport(action).removesRelease ? [] : describeExternalDependencies(members, dependencies)),
-	...(withDependents && absent.length === 0 && members.every(({named}) => named)
-		? ['The config file lists no other release that depends on these.']
-		: []),
-	...absent.map(release => `The config file lists ${release} as a dependent, but that release was not found.`),
-];
+}: GroupNotesInput): readonly string[] =>
+	compact([
+		past !== null && describePreviousRun(past, action),
+		journal !== null &&
+			`Cannot check for an earlier run of this group because the local journal is unreadable: ${journal}`,
+		members.length > 1 &&
+			members.every(({after}) => after.length === 0) &&
+			'The config file defines no dependencies between these releases. ' +
+				'They run in the order given, and a failure does not block the others.',
+		...(getGroupSupport(action).removesRelease ? [] : describeExternalDependencies(members, dependencies)),
+		withDependents &&
+			absent.length === 0 &&
+			members.every(({named}) => named) &&
+			'The config file lists no other release that depends on these.',
+		...absent.map(release => `The config file lists ${release} as a dependent, but that release was not found.`),
+	]);
 
 /** `after` lists the group members that must run before this release. */
 type OrderedRelease = {readonly release: string; readonly after: readonly string[]};
@@ -154,7 +143,7 @@ type OrderedRelease = {readonly release: string; readonly after: readonly string
 export const sortReleasesByDependencies = (
 	releases: readonly string[],
 	dependencies: Dependencies,
-	action: GroupAction,
+	action: string,
 ): readonly OrderedRelease[] => {
 	const findPrerequisites = getGroupSupport(action).removesRelease
 		? findTransitiveDependents

@@ -1,11 +1,12 @@
 import {filterJournalEntries, type JournalScope} from '../../audit/entries.ts';
 import type {JournalEntry} from '../../audit/journal-format.ts';
+import {formatActionScope, parseActionScope} from '../../audit/scope.ts';
 import {parseReleaseAddress} from '../../release/address.ts';
 import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import {parseDescription} from '../../release/history/status.ts';
 import type {History} from '../../release/history/types.ts';
 import {getGroupSupport} from '../registry.ts';
-import type {GroupAction, GroupMember} from './types.ts';
+import type {GroupMember} from './types.ts';
 
 /** One release of a previous group run, as recorded in the journal. */
 export type PreviousGroupMember = {
@@ -25,7 +26,7 @@ export type PreviousGroupRun = {
 	readonly complete: boolean;
 };
 
-export const getGroupJournalAction = (action: GroupAction): string => `group-${action}`;
+export const getGroupJournalAction = (action: string): string => `group-${action}`;
 
 /**
  * Formats a member's revisions and position as `from 4 to 3; 1 of 5`. `findPreviousGroupRun` parses this from stored
@@ -35,14 +36,9 @@ export const formatMemberJournalReason = (
 	{from, to, release}: Pick<GroupMember, 'from' | 'to' | 'release'>,
 	{members}: {readonly members: ReadonlyArray<Pick<GroupMember, 'release'>>},
 ): string =>
-	[
-		`from ${from ?? 'unknown'}${to === null ? '' : ` to ${to}`}`,
-		`${members.findIndex(member => member.release === release) + 1} of ${members.length}`,
-	].join('; ');
+	`${formatActionScope({from, to, acknowledged: []})}; ${members.findIndex(member => member.release === release) + 1} of ${members.length}`;
 
-const memberJournalReasonPattern = /^from (?:(?<from>\d{1,10})|unknown)(?: to (?<to>\d{1,10}))?; \d+ of \d+/u;
-
-const parseOptionalNumber = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
+const memberJournalReasonPattern = /^from (?:\d{1,10}|unknown)(?: to \d{1,10})?; \d+ of \d+/u;
 
 type MemberAttempt = {readonly entry: JournalEntry; readonly member: PreviousGroupMember};
 
@@ -55,23 +51,17 @@ const findLastMemberAttempt = (entries: readonly JournalEntry[], action: string)
 		return null;
 	}
 
-	const revisions = memberJournalReasonPattern.exec(entry.reason ?? '')?.groups ?? {};
+	const isMemberReason = memberJournalReasonPattern.test(entry.reason ?? '');
+	const {from = null, to = null} = (isMemberReason ? parseActionScope(entry.reason) : null) ?? {};
 	const end =
 		entry.result === 'skipped' ? entry : actionEntries.slice(index + 1).find(({digest}) => digest === entry.digest);
-	return {
-		entry,
-		member: {
-			from: parseOptionalNumber(revisions['from']),
-			to: parseOptionalNumber(revisions['to']),
-			ended: end?.result ?? null,
-		},
-	};
+	return {entry, member: {from, to, ended: end?.result ?? null}};
 };
 
 const completedJournalResults: ReadonlySet<string | null> = new Set(['succeeded', 'skipped']);
 
 type GroupRunQuery = {
-	readonly action: GroupAction;
+	readonly action: string;
 	readonly releases: readonly string[];
 	/** Dependents that no longer exist, possibly because the previous run uninstalled them. */
 	readonly absent: readonly string[];
@@ -170,7 +160,7 @@ type GroupReleaseState = {readonly release: string; readonly history: History | 
 export const isPreviousRunApplicable = (
 	{complete, members}: PreviousGroupRun,
 	releases: readonly GroupReleaseState[],
-	action: GroupAction,
+	action: string,
 ): boolean =>
 	!complete ||
 	getGroupSupport(action).removesRelease === true ||

@@ -3,10 +3,6 @@ import type {AppError} from '../../shared/result.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
 import type {Plan, PlanBlocker} from '../plan/types.ts';
 
-/** The name of a registered action that supports groups. */
-export type GroupAction = string;
-
-/** One release in a group plan. */
 export type GroupMember = {
 	/** The release as `NAMESPACE/NAME`. */
 	readonly release: string;
@@ -29,7 +25,7 @@ export type GroupMember = {
 
 /** The plans for several releases, in execution order, confirmed together. */
 export type GroupPlan = {
-	readonly action: GroupAction;
+	readonly action: string;
 	readonly members: readonly GroupMember[];
 	/** The hexadecimal SHA-256 of all member plans and their order. */
 	readonly digest: string;

@@ -2,6 +2,7 @@
 import {isConfig} from '../../consequences/config-data.ts';
 import {getUid} from '../../kubernetes/fields.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
+import {quoteTriageCommand} from './commands.ts';
 import type {Plan} from './types.ts';
 
 type PlannedChanges = Pick<Plan, 'objects' | 'consequences'>;
@@ -26,11 +27,12 @@ export const listConfigBackups = (plan: PlannedChanges): readonly string[] =>
 	[...listResourceBackups(plan)].flatMap(([address, live]) => (isConfig(live) ? [address] : []));
 
 /** Says how to get back the values that only the backup has now. */
-export function describeLostValues({consequences = []}: Plan, backupId: string | null): readonly string[] {
+export function describeLostValues(plan: Plan, backupId: string | null): readonly string[] {
+	const {consequences = []} = plan;
 	const flags = consequences.flatMap(({object, keys}) => (keys === undefined ? [] : [`--object=${object}`]));
 	return flags.length === 0 || backupId === null
 		? []
 		: [
-				`To restore the values that are in no release record, run \`helm-triage undo ${backupId} ${flags.join(' ')}\`.`,
+				`To restore the values that are in no release record, run ${quoteTriageCommand(plan, `undo ${backupId} ${flags.join(' ')}`)}.`,
 			];
 }

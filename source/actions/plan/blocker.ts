@@ -131,13 +131,24 @@ export function getBlockerKind({code, subcode}: Pick<PlanBlocker, 'code' | 'subc
 export type Blocker = Pick<PlanBlocker, 'subcode' | 'recreate'> & {
 	readonly code: BlockerCode;
 	readonly message: string;
-	readonly object: string | null;
+	/** Missing or null if the blocker applies to the whole release. */
+	readonly object?: string | null;
 	/** Set when this occurrence cannot be acknowledged, although its code usually can. */
 	readonly isFatal?: boolean;
 };
 
+/** A null `object` means that the blocker applies to the whole release. */
+export const createBlocker = (code: BlockerCode, message: string, object: string | null = null): Blocker => ({
+	code,
+	message,
+	object,
+});
+
 /** Adds whether the blocker can be acknowledged, and whether the user has done so. */
-export const toPlanBlocker = ({isFatal = false, ...blocker}: Blocker, acknowledged: readonly string[]): PlanBlocker => {
+export const toPlanBlocker = (
+	{isFatal = false, object = null, ...blocker}: Blocker,
+	acknowledged: readonly string[],
+): PlanBlocker => {
 	const acknowledge = !isFatal && blockerDefinitions[blocker.code].canAcknowledge ? blocker.code : null;
-	return {...blocker, acknowledge, acknowledged: acknowledge !== null && acknowledged.includes(acknowledge)};
+	return {...blocker, object, acknowledge, acknowledged: acknowledge !== null && acknowledged.includes(acknowledge)};
 };

@@ -3,30 +3,33 @@ import {getPolicyValues} from '../../config/policy.ts';
 import {isProtectedTarget} from '../../config/protected.ts';
 import {shortenAddress} from '../../diff/condense.ts';
 import {readHelmOwnership} from '../../drift/desired.ts';
+import type {FieldOwner} from '../../drift/types.ts';
 import type {CommandTarget} from '../../helm/command.ts';
 import type {PolicyValues} from '../../helm/options.ts';
 import {getUid} from '../../kubernetes/fields.ts';
+import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
-import type {ManifestObject} from '../../manifest/objects.ts';
-import type {History, ReleaseReference} from '../../release/history/types.ts';
+import type {History} from '../../release/history/types.ts';
 import type {Session} from '../../session/types.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {compareText, joinWithAnd} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {resumeInstructions, type ExternalOwner} from '../../triage/owners.ts';
+import {type Blocker, toPlanBlocker} from './blocker.ts';
 import {validateHelmArguments, type HelmContext} from './context.ts';
 import {listConfigBackups} from './backup.ts';
-import {completeCommands} from './commands.ts';
-import {listAffectedFields, listLostData} from './consequences.ts';
+import {listAffectedFields, listLostData, toConsequenceNotes, toConsequenceWarnings} from './consequences.ts';
 import {
 	getPlanVerdict,
 	type PinnedRecord,
 	type Plan,
-	type PlanAction,
 	type PlanBlocker,
 	type PlannedObject,
 	type PlanStep,
+	type PlannedField,
 } from './types.ts';
 
 /**
@@ -38,15 +41,6 @@ export const getContextToConfirm = ({
 	protectedContext,
 }: Pick<Plan, 'cluster' | 'protectedContext'>): string | null =>
 	protectedContext ? (cluster.context ?? cluster.server) : null;
-
-/** The parts of a plan that must not change between preview and execution. */
-type DigestInput = Pick<Plan, 'checksums' | 'consequences'> & {
-	readonly action: PlanAction;
-	readonly cluster: ClusterIdentity;
-	readonly records: readonly PinnedRecord[];
-	readonly steps: readonly PlanStep[];
-	readonly objects: readonly PlannedObject[];
-};
 
 /** Makes the digest independent of the key order that the server returned. */
 const sortKeysDeep = (value: JsonValue): JsonValue => {
@@ -68,7 +62,7 @@ export const hashJson = (value: JsonValue): string =>
 		.update(JSON.stringify(sortKeysDeep(value)))
 		.digest('hex');
 
-const isChangedByPlan = ({change}: PlannedObject): boolean =>
+export const isChangedByPlan = ({change}: PlannedObject): boolean =>
 	['create', 'patch', 'recreate', 'delete'].includes(change);
 
 const serializeResource = (object: PlannedObject): readonly JsonValue[] => [
@@ -95,12 +89,12 @@ const serializePatchOptions = ({target, propagation, disowned, owned, content, h
 /** The annotation that `kubectl rollout restart` sets. Its new value is the current time, so digests leave it out. */
 export const restartAnnotation = 'kubectl.kubernetes.io/restartedAt';
 
-const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => [
-	id,
-	command,
-	...(patch === null
-		? []
+const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] =>
+	patch === null
+		? [id, command]
 		: [
+				id,
+				command,
 				[
 					patch.object,
 					patch.operation,
@@ -111,8 +105,9 @@ const serializeStep = ({id, command, patch}: PlanStep): readonly JsonValue[] => 
 					]),
 					...(patch.subject === 'object' ? [serializePatchOptions(patch)] : []),
 				],
-			]),
-];
+			];
+
+type DraftPlan = Omit<Plan, 'digest' | 'verdict'>;
 
 /**
  * Returns a hexadecimal SHA-256 of the cluster identity, each release record's UID and resourceVersion, the exact
@@ -129,7 +124,7 @@ const computePlanDigest = ({
 	objects,
 	checksums = {},
 	consequences,
-}: DigestInput): string =>
+}: DraftPlan): string =>
 	createHash('sha256')
 		.update(
 			JSON.stringify([
@@ -165,46 +160,39 @@ export const listOwnersToConfirm = ({reasons}: Pick<Plan, 'reasons'>): readonly 
 	),
 ];
 
-/** The cluster, release history and session mode that a plan is built for. */
-export type PlanContext = Pick<HelmContext, 'history' | 'cluster' | 'protection' | 'backend' | 'readOnly'> & {
-	readonly clientDead?: string | null;
-};
-
-type PlanContents = Pick<Plan, 'checksums' | 'consequences'> & {
-	readonly reasons: readonly PlanBlocker[];
-	readonly steps: readonly PlanStep[];
-	readonly objects: readonly PlannedObject[];
-};
-
-/** The fields common to the plans of all actions. */
-type BasePlan = Pick<
-	Plan,
-	| 'release'
-	| 'cluster'
-	| 'digest'
-	| 'verdict'
-	| 'reasons'
-	| 'steps'
-	| 'objects'
-	| 'consequences'
-	| 'protectedContext'
-	| 'where'
-	| 'records'
-	| 'unavailable'
+export type PlanContext = Pick<
+	HelmContext,
+	'history' | 'cluster' | 'protection' | 'backend' | 'readOnly' | 'acknowledge'
 >;
 
-/** Returns `CONTEXT › NAMESPACE › RELEASE` for the plan heading and confirmation prompt. */
-const formatPlanTarget = ({context, server, namespace}: ClusterIdentity, release: string): string =>
-	[context ?? server ?? 'no context', namespace, release].join(' › ');
+type PlanContents = Pick<Plan, 'from' | 'steps' | 'objects' | 'notes'> &
+	Partial<Plan> & {readonly blockers: readonly Blocker[]};
+
+/** Derives the digest and the verdict. A plan must pass through here again after any change to its steps or blockers. */
+export function sealPlan<P extends DraftPlan>(plan: P): P & Pick<Plan, 'digest' | 'verdict'> {
+	return {...plan, digest: computePlanDigest(plan), verdict: getPlanVerdict(plan.reasons)};
+}
+
+/** Adds the Secrets and ConfigMaps that are backed up to the title of the backup step. */
+export function nameConfigBackups(plan: Pick<Plan, 'steps' | 'objects' | 'consequences'>): readonly PlanStep[] {
+	const saved = listConfigBackups(plan).map(address => shortenAddress(address));
+	return plan.steps.map(step =>
+		step.id === 'backup' && saved.length > 0
+			? {...step, title: `${step.title}, and ${formatTruncatedList(saved)}`}
+			: step,
+	);
+}
+
+export const pinRecord = ({name, uid, resourceVersion}: StoredObject, revision: number | null): PinnedRecord => ({
+	name,
+	uid,
+	resourceVersion,
+	revision,
+});
 
 /** Captures each release record's UID and resourceVersion so that execution can detect a stale plan. */
 export const pinRecords = (history: History): readonly PinnedRecord[] =>
-	history.revisions.map(({record: {object}, revision}) => ({
-		name: object.name,
-		uid: object.uid,
-		resourceVersion: object.resourceVersion,
-		revision,
-	}));
+	history.revisions.map(({record, revision}) => pinRecord(record.object, revision));
 
 /** Returns why this session cannot execute any plan, or null if it can. */
 const findSessionRestriction = ({readOnly, backend}: PlanContext): PlanBlocker | null => {
@@ -227,47 +215,45 @@ const findSessionRestriction = ({readOnly, backend}: PlanContext): PlanBlocker |
  * The verdict is `stop` while any blocker is unacknowledged. Session limits (read-only, offline) go in `unavailable`,
  * because they do not depend on the action.
  */
-export const buildBasePlan = <A extends PlanAction>(
+export function buildBasePlan<A extends string>(
 	action: A,
-	release: ReleaseReference,
-	planContext: PlanContext,
-	{reasons, steps, objects, checksums = {}, consequences = []}: PlanContents,
-): BasePlan & {readonly action: A} => {
-	const {history, cluster, protection} = planContext;
-	const records = pinRecords(history);
-	const saved = listConfigBackups({objects, consequences}).map(address => shortenAddress(address));
-	return {
+	context: PlanContext,
+	{blockers, consequences = [], warnings = [], notes, ...contents}: PlanContents,
+): Plan & {readonly action: A} {
+	const {history, cluster, protection, acknowledge} = context;
+	return sealPlan({
+		to: null,
+		hooks: [],
+		prunes: [],
+		method: null,
+		images: [],
+		policy: null,
+		...contents,
 		action,
-		release,
+		release: history.release,
 		cluster,
-		digest: computePlanDigest({action, cluster, records, steps, objects, checksums, consequences}),
 		consequences,
-		verdict: getPlanVerdict(reasons),
-		reasons: reasons.map(reason => ({
-			...reason,
-			message: completeCommands({...planContext, release}, reason.message),
-		})),
-		steps: steps.map(step =>
-			step.id === 'backup' && saved.length > 0
-				? {...step, title: `${step.title}, and ${formatTruncatedList(saved)}`}
-				: step,
-		),
-		objects,
+		reasons: blockers.map(blocker => toPlanBlocker(blocker, acknowledge)),
+		steps: nameConfigBackups({...contents, consequences}),
+		warnings: [...warnings, ...toConsequenceWarnings(consequences)],
+		notes: [...notes, ...toConsequenceNotes(consequences)],
 		protectedContext: isProtectedTarget(protection, cluster),
-		where: formatPlanTarget(cluster, release.name),
-		records,
-		unavailable: findSessionRestriction(planContext),
-	};
-};
+		where: [cluster.context ?? cluster.server ?? 'no context', cluster.namespace, history.release.name].join(' › '),
+		records: pinRecords(history),
+		unavailable: findSessionRestriction(context),
+	});
+}
 
 /** Omitted properties default to null or empty, meaning unknown. */
 export const createPlannedResource = (
-	{address, apiVersion, kind}: ManifestObject,
+	{address, apiVersion, kind, namespace, name}: ObjectName & {readonly address: string},
 	rest: Pick<PlannedObject, 'change' | 'why'> & Partial<PlannedObject>,
 ): PlannedObject => ({
 	address,
 	apiVersion,
 	kind,
+	namespace,
+	name,
 	fields: [],
 	refusal: null,
 	owner: null,
@@ -275,6 +261,14 @@ export const createPlannedResource = (
 	live: null,
 	wanted: null,
 	...rest,
+});
+
+export const toPlannedField = (change: FieldChange, reason: string, owner: FieldOwner | null = null): PlannedField => ({
+	...change,
+	outcome: 'restored',
+	reason,
+	owner,
+	taken: false,
 });
 
 /** Returns `NAMESPACE/NAME` from the Helm ownership annotations, or null if they are absent. */
@@ -296,16 +290,13 @@ export const buildClientDeadNotes = ({clientDead, lock}: Pick<HelmContext, 'clie
 		? []
 		: [`You stated that the Helm client that created revision ${lock.revision} has stopped: ${clientDead}`];
 
-export const formatResumeNote = (tool: ExternalOwner['tool']): string => `Afterward, ${resumeInstructions[tool]}.`;
+/** Explains how to resume each tool that manages the release after the action, unless the plan covers that itself. */
+export const buildResumeNotes = (owners: readonly ExternalOwner[], handlesFlux = false): readonly string[] =>
+	[...new Set(owners.map(({tool}) => tool))]
+		.filter(tool => tool !== 'flux' || !handlesFlux)
+		.map(tool => `Afterward, ${resumeInstructions[tool]}.`);
 
-/** Explains how to resume each tool that manages the release after the action. */
-export const buildResumeNotes = (owners: readonly ExternalOwner[]): readonly string[] =>
-	[...new Set(owners.map(({tool}) => tool))].map(tool => formatResumeNote(tool));
-
-export const buildClusterIdentityNotes = ({
-	cluster,
-	backend,
-}: Pick<HelmContext, 'cluster' | 'backend'>): readonly string[] =>
+export const buildClusterIdentityNotes = ({cluster, backend}: PlanContext): readonly string[] =>
 	cluster.uid === null && backend === 'cluster'
 		? ['Cannot read the kube-system namespace UID, so the cluster is identified by its release record UIDs.']
 		: [];

@@ -11,7 +11,7 @@ const blockerCodesByKind: Partial<Record<Consequence['kind'], BlockerCode>> = {
 };
 
 /** The other outages are what the manifest or the user asks for, so they are warnings. */
-const isBlocking = ({kind, impact}: Consequence): boolean =>
+export const isBlocking = ({kind, impact}: Consequence): boolean =>
 	impact === 'data-loss' ||
 	kind === 'pruned-fields' ||
 	kind === 'unserved-version' ||

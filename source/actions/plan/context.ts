@@ -61,11 +61,10 @@ export type HelmFacts = HelmContext & {
 export const isDenied = ({denied}: HelmFacts, verb: DeniedPermission['verb'], address: string | null): boolean =>
 	denied.some(permission => permission.verb === verb && permission.address === address);
 
+export type ReleaseOwner = Pick<HelmContext, 'release'> & {readonly cluster: Pick<ClusterIdentity, 'namespace'>};
+
 /** Returns `NAMESPACE/NAME` as the ownership annotations of the release's resources give it. */
-export const getOwnerName = ({
-	cluster,
-	release,
-}: Pick<HelmContext, 'release'> & {readonly cluster: Pick<ClusterIdentity, 'namespace'>}): string =>
+export const getOwnerName = ({cluster, release}: ReleaseOwner): string =>
 	`${release.targetNamespace ?? cluster.namespace}/${release.name}`;
 
 export const resolveResources = (
@@ -75,12 +74,21 @@ export const resolveResources = (
 	resolveManifestObjects(documents, cluster.namespace, served.known ? served.value.kinds : null);
 
 /** Returns why the names or flags cannot be used in a Helm command, or null if they are valid. */
-export const validateHelmArguments = ({
-	release,
-	cluster,
-	helmFlags,
-}: Pick<HelmContext, 'release' | 'cluster' | 'helmFlags'>): string | null =>
+export const validateHelmArguments = ({release, cluster, helmFlags}: HelmContext): string | null =>
 	validateCommandTarget({release: release.name, namespace: cluster.namespace, context: cluster.context}) ??
 	(helmFlags.some(flag => stripControlCharacters(flag, 'mark') !== flag)
 		? 'a connection flag contains a control character'
 		: null);
+
+/** Returns null if the resource does not exist or was not read. */
+export const getKnownResource = (found: MaybeKnown<JsonValue> | undefined): JsonValue =>
+	found?.known === true ? found.value : null;
+
+/** A resource that was not read is not known to be absent. */
+export const isAbsent = (found: MaybeKnown<JsonValue> | undefined): boolean =>
+	found?.known === true && found.value === null;
+
+/** Keeps the last item with each key, in the position of the first. */
+export const keepLast = <T>(items: readonly T[], getKey: (item: T) => string): readonly T[] => [
+	...new Map(items.map(item => [getKey(item), item])).values(),
+];

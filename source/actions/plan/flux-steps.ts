@@ -5,7 +5,7 @@ import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {JsonValue, Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
 import {hashJson} from './build.ts';
-import type {Plan, PlanStep} from './types.ts';
+import {type Plan, type PlanStep, listResourcePatches} from './types.ts';
 import {buildFieldChange, buildResourcePatch, createWriteStep} from './writes.ts';
 
 export const fluxOperations = ['suspend', 'resume', 'reset'] as const;
@@ -64,10 +64,9 @@ export function whileSuspended(
 }
 
 /** After such a plan's last write, Flux may change the release records at any time. */
-export const resumesFlux = ({steps}: Pick<Plan, 'steps'>): boolean =>
-	steps.some(
-		({patch}) =>
-			patch?.subject === 'object' &&
-			patch.target.kind === 'HelmRelease' &&
-			patch.changes.some(({pointer, to}) => pointer === '/spec/suspend' && to === null),
+export const resumesFlux = (plan: Pick<Plan, 'steps'>): boolean =>
+	listResourcePatches(plan).some(
+		({target, changes}) =>
+			target.kind === 'HelmRelease' &&
+			changes.some(({pointer, to}) => pointer === '/spec/suspend' && to === null),
 	);

@@ -9,7 +9,7 @@ import {formatFieldChanges, realignLists} from '../../shared/diff/fields.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
-import type {Plan, PlannedField, PlannedObject} from './types.ts';
+import {type Plan, type PlannedField, type PlannedObject, listPatches} from './types.ts';
 
 const contextLineCount = 3;
 
@@ -53,11 +53,9 @@ export const summarizePlannedChange = (change: PlannedChange, redactor: Pick<Red
 		: `${path}: ${formatCount(texts.from.length, 'character')} to ${texts.to.length}`;
 };
 
-type FieldRedactor = Pick<Redactor, 'json' | 'fingerprint'>;
-
 /** In the result, `live` gives the current value of a field and `stored` the desired value. */
 export const redactPlannedResource = (
-	redactor: FieldRedactor,
+	redactor: Pick<Redactor, 'json' | 'fingerprint'>,
 	{apiVersion, kind, live, wanted: desired}: PlannedObject,
 ): DriftRedactors => createDriftRedactors(redactor, {apiVersion, kind, document: {value: desired}, live});
 
@@ -103,7 +101,6 @@ export function formatPlannedFields(
 			);
 }
 
-/** Returns the key of a manifest diff in `PlanDiffs`. */
 export const getManifestDiffKey = (
 	{object}: Pick<PlannedPatch, 'object'>,
 	{path}: Pick<PlannedChange, 'path'>,
@@ -113,21 +110,16 @@ export const getManifestDiffKey = (
 export type PlanDiffs = Readonly<Record<string, readonly StyledLine[]>>;
 
 export function formatPlanDiffs(plan: Plan, redactor: Redactor): PlanDiffs {
-	const lines: Array<readonly [string, readonly StyledLine[]]> = [];
-	for (const object of plan.objects) {
-		lines.push([object.address, formatPlannedFields(object, object.fields, redactor, true)]);
-	}
-
-	for (const {patch} of plan.steps) {
-		for (const change of patch?.changes ?? []) {
-			const changed = formatManifestChange(change, redactor);
-			lines.push(
-				...(patch === null || changed === null ? [] : [[getManifestDiffKey(patch, change), changed] as const]),
-			);
-		}
-	}
-
-	return Object.fromEntries(lines);
+	const resources = plan.objects.map(
+		object => [object.address, formatPlannedFields(object, object.fields, redactor, true)] as const,
+	);
+	const manifests = listPatches(plan).flatMap(patch =>
+		patch.changes.flatMap(change => {
+			const lines = formatManifestChange(change, redactor);
+			return lines === null ? [] : [[getManifestDiffKey(patch, change), lines] as const];
+		}),
+	);
+	return Object.fromEntries([...resources, ...manifests]);
 }
 
 const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], string]> = [

@@ -1,18 +1,14 @@
 import type {Hook, Release} from '../../helm/types.ts';
-import {compareText} from '../../shared/format.ts';
+import {compareText, chainComparisons} from '../../shared/format.ts';
 
-const compareHookOrder = (a: Hook, b: Hook): number =>
-	a.weight === b.weight ? compareText(a.name, b.name) : a.weight - b.weight;
+export type HookRun = {readonly event: string; readonly hook: Hook};
 
 /** Returns the hooks for the given events in Helm's execution order: by event, then weight, then name. */
-export const listHooksForEvents = (
-	release: Release | null,
-	events: readonly string[],
-): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
+export const listHooksForEvents = (release: Release | null, events: readonly string[]): readonly HookRun[] =>
 	events.flatMap(event =>
 		(release?.hooks ?? [])
 			.filter(hook => hook.events.includes(event))
-			.toSorted(compareHookOrder)
+			.toSorted((a, b) => chainComparisons(a.weight - b.weight, compareText(a.name, b.name)))
 			.map(hook => ({event, hook})),
 	);
 
@@ -21,10 +17,7 @@ export const isDeletedBeforeCreation = ({deletePolicies: policies}: Hook): boole
 	policies.length === 0 || policies.includes('before-hook-creation');
 
 /** Example: `pre-rollback Job/migrate`. */
-export const formatHookLabel = (event: string, {kind, name}: Hook): string => `${event} ${kind}/${name}`;
+export const formatHookLabel = ({event, hook: {kind, name}}: HookRun): string => `${event} ${kind}/${name}`;
 
-/** Jobs and Pods do a hook's work; its other resources only support them. */
-export const sortJobsFirst = (labels: readonly string[]): readonly string[] => {
-	const rank = (label: string): number => (/ (?:Job|Pod)\//u.test(label) ? 0 : 1);
-	return labels.toSorted((a, b) => rank(a) - rank(b));
-};
+/** Jobs and Pods do a hook's work, and Helm waits for them. Other kinds succeed as soon as they exist. */
+export const isAwaitedHook = ({kind}: Pick<Hook, 'kind'>): boolean => kind === 'Job' || kind === 'Pod';

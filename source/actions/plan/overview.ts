@@ -16,7 +16,7 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
 import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
 import {describeException, formatPlanDiffs, formatPlannedFields, type PlanDiffs} from './format.ts';
-import {sortJobsFirst} from './hooks.ts';
+import {formatHookLabel, isAwaitedHook} from './hooks.ts';
 import {isPodDeletion} from './pod-steps.ts';
 import type {Plan, PlannedField, PlannedObject, PlannedRollout, PlannedValue} from './types.ts';
 
@@ -96,7 +96,7 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 		items.length === 0 ? fallback : limit(items).join(', '),
 	];
 	const listResources = (expected: PlannedObject['change']): readonly string[] =>
-		objects.filter(({change}) => change === expected).map(({address}) => shortenAddress(address));
+		objects.filter(({change}) => change === expected).map(({kind, name}) => `${kind}/${name}`);
 	const warningRows = [
 		...toOverviewRows('Risk', describeRisk(plan)),
 		...limit(warnings).map(text => ({label: 'Warning', text})),
@@ -106,7 +106,9 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 		return objects.length === 0 ? warningRows : [...warningRows, ...restartRows];
 	}
 
-	const pods = steps.flatMap(({patch}) => (isPodDeletion(patch) ? [shortenAddress(patch.object)] : []));
+	const pods = steps.flatMap(({patch}) => (isPodDeletion(patch) ? [`Pod/${patch.target.name}`] : []));
+	const jobsFirst = hooks.toSorted((a, b) => Number(isAwaitedHook(b.hook)) - Number(isAwaitedHook(a.hook)));
+	const hookLabels = (isFull ? hooks : jobsFirst).map(run => formatHookLabel(run));
 	const lost = consequences.filter(({isDeleted}) => isDeleted).map(({object}) => object);
 	const deleted = [
 		...new Set([...lost, ...objects.filter(({change}) => change === 'delete').map(({address}) => address)]),
@@ -124,7 +126,7 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : []),
 		...toOverviewRows('Images', limit([...new Set(objects.flatMap(object => listImageChanges(object)))])),
 		...restartRows,
-		...toOverviewRows('Hooks', join(isFull ? hooks : sortJobsFirst(hooks), 'none')),
+		...toOverviewRows('Hooks', join(hookLabels, 'none')),
 	];
 };
 

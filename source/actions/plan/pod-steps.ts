@@ -4,18 +4,17 @@ import type {ObjectPatch, PinnedResource} from '../../kubernetes/object-patch.ts
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getPartition, getStrategyType} from '../../kubernetes/workloads.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
+import {compact} from '../../shared/format.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
 import type {Blocker} from './blocker.ts';
 import {restartAnnotation} from './build.ts';
 import type {PlannedRollout, PlanStep, SkippedRestart} from './types.ts';
-import {buildFieldChange, buildResourceDeletion, buildResourcePatch, createWriteStep, pinResource} from './writes.ts';
+import {buildFieldChange, buildResourceDeletion, buildResourcePatch, createWriteStep, toWriteTarget} from './writes.ts';
 
 export const isPodDeletion = (patch: PlannedPatch | null): patch is ObjectPatch & {readonly operation: 'delete'} =>
 	patch?.subject === 'object' && patch.operation === 'delete' && patch.target.kind === 'Pod';
 
-/** Resources from files may have no UID. Their plans can only be previewed. */
-const pin = (live: Mapping): PinnedResource =>
-	pinResource(getLiveObjectName(live), live) ?? {...getLiveObjectName(live), uid: '', resourceVersion: ''};
+const pin = (live: Mapping): PinnedResource => toWriteTarget(getLiveObjectName(live), live);
 
 /** `condition` continues the title. */
 export const createPodDeletionStep = (pod: Mapping, workload: ApiObject, condition = ''): PlanStep =>
@@ -47,18 +46,14 @@ export const describeRollout = (workload: ApiObject): PlannedRollout => ({
 });
 
 /** Warns about a rollout that causes downtime or reaches only some pods. */
-export const listRolloutWarnings = (workload: ApiObject): readonly string[] => [
-	...(getStrategyType(workload) === 'Recreate'
-		? [`${formatWorkload(workload)} uses the Recreate strategy: all pods stop before new ones start.`]
-		: []),
-	...(getPartition(workload) > 0
-		? [
-				`${formatWorkload(workload)} has partition ${getPartition(workload)}: pods with a lower ordinal are not replaced.`,
-			]
-		: []),
-];
+export const listRolloutWarnings = (workload: ApiObject): readonly string[] =>
+	compact([
+		getStrategyType(workload) === 'Recreate' &&
+			`${formatWorkload(workload)} uses the Recreate strategy: all pods stop before new ones start.`,
+		getPartition(workload) > 0 &&
+			`${formatWorkload(workload)} has partition ${getPartition(workload)}: pods with a lower ordinal are not replaced.`,
+	]);
 
-/** The part of a plan that replaces pods. */
 export type PodChanges = {
 	readonly steps: readonly PlanStep[];
 	readonly blockers: readonly Blocker[];

@@ -7,8 +7,7 @@ import {
 	type PolicySettingName,
 } from '../../config/policy.ts';
 import {hasConfiguredSettings} from '../../config/resolve-policy.ts';
-import type {HelmBinary} from '../../helm/types.ts';
-import {capitalize, joinWithAnd} from '../../shared/format.ts';
+import {capitalize, joinWithAnd, compact} from '../../shared/format.ts';
 import {formatDuration} from '../../shared/time.ts';
 import {toolDisplayNames} from '../../triage/owners.ts';
 import type {HelmContext} from './context.ts';
@@ -29,6 +28,7 @@ const waitLabels: Readonly<Record<Policy['wait']['value'], string>> = {
 	ordered: 'waits for each batch',
 };
 
+/** In display order: settings that always apply come before optional flags. */
 const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy[Name]) => string | null} = {
 	// Helm honors fractional seconds, which a duration in whole seconds would hide.
 	timeout: setting =>
@@ -54,27 +54,13 @@ const settingFormatters: {readonly [Name in PolicySettingName]: (setting: Policy
 	skipCrds: setting => formatBooleanSetting(setting, 'CRDs skipped', 'CRDs created'),
 };
 
-/** Settings that always apply come before optional flags. */
-const settingDisplayOrder: readonly PolicySettingName[] = [
-	'timeout',
-	'wait',
-	'readinessTimeout',
-	'historyMax',
-	'waitForJobs',
-	'noHooks',
-	'cleanupOnFail',
-	'forceConflicts',
-	'onFailure',
-	'skipCrds',
-];
-
 export const getPolicyOperation = ({action}: Pick<Plan, 'action'>): PolicyOperation =>
 	action === 'uninstall' || action === 'upgrade' || action === 'install' ? action : 'rollback';
 
 /** Summarizes a plan's Helm settings on one line, with the source of each non-default value. */
 export const formatPlanPolicy = (policy: Policy, {method, action}: Pick<Plan, 'method' | 'action'>): string =>
 	[
-		...settingDisplayOrder
+		...(Object.keys(settingFormatters) as PolicySettingName[])
 			.filter(name => name !== 'readinessTimeout' || policy.wait.value === 'ordered')
 			.filter(name =>
 				(settingsByOperation[getPolicyOperation({action})] as readonly PolicySettingName[]).includes(name),
@@ -103,33 +89,20 @@ const describeSkippedPolicy = (
 	];
 };
 
-const isExplicitSetting = ({source}: PolicySetting<unknown>): boolean => source.kind !== 'built-in';
-
-/** Wait strategies were added in Helm 4. Helm 3 always polls, like Helm 4's `legacy` strategy. */
-const describeHelm3WaitFallback = ({wait}: Policy, helm: HelmBinary | null): readonly string[] =>
-	helm?.major === 3 && isExplicitSetting(wait) && wait.value === 'watcher'
-		? [
-				`Helm 3 does not support the watcher wait strategy (${formatPolicySource(wait.source)}). ` +
-					`Using --wait instead, which polls like Helm 4's legacy strategy.`,
-			]
-		: [];
-
-const describeIgnoredWaitForJobs = ({wait, waitForJobs}: Policy): readonly string[] =>
-	waitForJobs.value && waitForJobs.source.kind !== 'flag' && wait.value === 'hookOnly'
-		? [
-				`Helm will not wait for Jobs as requested by ${formatPolicySource(waitForJobs.source)}: ` +
-					`${formatPolicySource(wait.source)} sets hookOnly, with which Helm silently ignores ` +
-					'--wait-for-jobs.',
-			]
-		: [];
-
-const toOptionalSentence = (clause: string | null): readonly string[] =>
-	clause === null ? [] : [`${capitalize(clause)}.`];
-
 /** Warns about settings that do not apply, that Helm silently ignores, or that behave unexpectedly. */
-export const buildPolicyNotes = (operation: PolicyOperation, facts: HelmContext): readonly string[] => [
-	...describeSkippedPolicy(operation, facts),
-	...toOptionalSentence(describeZeroTimeout(facts.policy, facts.helm)),
-	...describeHelm3WaitFallback(facts.policy, facts.helm),
-	...describeIgnoredWaitForJobs(facts.policy),
-];
+export function buildPolicyNotes(operation: PolicyOperation, facts: HelmContext): readonly string[] {
+	const {wait, waitForJobs} = facts.policy;
+	const zeroTimeout = describeZeroTimeout(facts.policy, facts.helm);
+	const lacksWatcher = facts.helm?.major === 3 && wait.source.kind !== 'built-in' && wait.value === 'watcher';
+	const ignoresJobs = waitForJobs.value && waitForJobs.source.kind !== 'flag' && wait.value === 'hookOnly';
+	return compact([
+		...describeSkippedPolicy(operation, facts),
+		zeroTimeout !== null && `${capitalize(zeroTimeout)}.`,
+		lacksWatcher &&
+			`Helm 3 does not support the watcher wait strategy (${formatPolicySource(wait.source)}). ` +
+				`Using --wait instead, which polls like Helm 4's legacy strategy.`,
+		ignoresJobs &&
+			`Helm will not wait for Jobs as requested by ${formatPolicySource(waitForJobs.source)}: ` +
+				`${formatPolicySource(wait.source)} sets hookOnly, with which Helm silently ignores --wait-for-jobs.`,
+	]);
+}

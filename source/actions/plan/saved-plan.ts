@@ -5,6 +5,7 @@ import {isAddressOf, parseResourceAddress} from '../../manifest/address.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
+import {toStringList} from '../../sequence/annotations.ts';
 import {backupFormat, isStringOrNull, type SavedPlan} from '../../session/backups.ts';
 import {getOwnField, isList, isMapping, parseJson, type JsonValue} from '../../shared/json.ts';
 import {formatChange} from '../../triage/changes.ts';
@@ -150,8 +151,7 @@ const isSavedFinding = (value: JsonValue): boolean =>
 	hasStringFields(value, 'row', 'severity', 'confidence', 'title', 'meaning') &&
 	isMapping(value) &&
 	isStringOrNull(value['cause'] ?? null) &&
-	(value['changes'] === undefined ||
-		getArrayField(value, 'changes')?.every(item => typeof item === 'string') === true) &&
+	(value['changes'] === undefined || toStringList(value['changes']) !== null) &&
 	getArrayField(value, 'evidence')?.every(
 		item => hasStringFields(item, 'what', 'where') && isMapping(item) && typeof item['seen'] === 'boolean',
 	) === true;

@@ -1,9 +1,10 @@
 import {quoteCommand} from '../../helm/command.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
+import {compact} from '../../shared/format.ts';
 import {isJsonEqual} from '../../shared/json.ts';
 import {listAffectedFields, listLostData} from './consequences.ts';
-import type {PinnedRecord, Plan, PlannedObject} from './types.ts';
+import {type PinnedRecord, type Plan, type PlannedObject, listResourcePatches} from './types.ts';
 
 type RecordIdentity = Pick<PinnedRecord, 'name' | 'uid' | 'resourceVersion'>;
 
@@ -35,20 +36,16 @@ export const diffPinnedRecords = (
 };
 
 /** Describes how the connected cluster differs from the one the plan was made for. */
-export const diffClusterIdentity = (planned: ClusterIdentity, latest: ClusterIdentity): readonly string[] => [
-	...(planned.server === latest.server
-		? []
-		: [`The server changed from ${planned.server ?? 'unknown'} to ${latest.server ?? 'unknown'}.`]),
-	...(planned.context === latest.context
-		? []
-		: [`The context changed from ${planned.context ?? 'none'} to ${latest.context ?? 'none'}.`]),
-	...(planned.uid === latest.uid
-		? []
-		: [
-				`This is a different cluster: namespace kube-system has UID ${latest.uid ?? 'unknown'}, not ` +
-					`${planned.uid ?? 'unknown'}.`,
-			]),
-];
+export const diffClusterIdentity = (planned: ClusterIdentity, latest: ClusterIdentity): readonly string[] =>
+	compact([
+		planned.server !== latest.server &&
+			`The server changed from ${planned.server ?? 'unknown'} to ${latest.server ?? 'unknown'}.`,
+		planned.context !== latest.context &&
+			`The context changed from ${planned.context ?? 'none'} to ${latest.context ?? 'none'}.`,
+		planned.uid !== latest.uid &&
+			`This is a different cluster: namespace kube-system has UID ${latest.uid ?? 'unknown'}, not ` +
+				`${planned.uid ?? 'unknown'}.`,
+	]);
 
 const diffPlannedFields = (before: PlannedObject, latest: PlannedObject): readonly string[] => {
 	if (before.uid !== latest.uid) {
@@ -107,18 +104,12 @@ const formatPlanCommand = ({steps}: Plan): string => quoteCommand(steps.find(({i
 
 /** Compares the planned patches to live resources. `diffPinnedRecords` covers release records. */
 const diffPlannedWrites = (planned: Plan, latest: Plan): readonly string[] => {
-	const indexWrites = ({steps}: Plan): ReadonlyMap<string, string> =>
+	const indexWrites = (plan: Plan): ReadonlyMap<string, string> =>
 		new Map(
-			steps.flatMap(({patch}) =>
-				patch?.subject === 'object'
-					? [
-							[
-								patch.object,
-								JSON.stringify([patch.operation, patch.changes, patch.target.uid, patch.disowned]),
-							] as const,
-						]
-					: [],
-			),
+			listResourcePatches(plan).map(({object, operation, changes, target, disowned}) => [
+				object,
+				JSON.stringify([operation, changes, target.uid, disowned]),
+			]),
 		);
 	const [before, after] = [indexWrites(planned), indexWrites(latest)];
 	return [...before.keys(), ...after.keys().filter(object => !before.has(object))]
@@ -130,7 +121,7 @@ const diffPlannedWrites = (planned: Plan, latest: Plan): readonly string[] => {
 export const diffPlans = (planned: Plan, latest: Plan): readonly string[] =>
 	planned.digest === latest.digest
 		? []
-		: [
+		: compact([
 				...diffClusterIdentity(planned.cluster, latest.cluster),
 				...diffPinnedRecords(planned.records, latest.records),
 				...Object.entries(planned.checksums ?? {})
@@ -140,7 +131,6 @@ export const diffPlans = (planned: Plan, latest: Plan): readonly string[] =>
 				...diffLostData(planned, latest),
 				...diffAffectedFields(planned, latest),
 				...(planned.objects.length === 0 ? diffPlannedWrites(planned, latest) : []),
-				...(formatPlanCommand(planned) === formatPlanCommand(latest)
-					? []
-					: [`The command changed to ${formatPlanCommand(latest)}.`]),
-			];
+				formatPlanCommand(planned) !== formatPlanCommand(latest) &&
+					`The command changed to ${formatPlanCommand(latest)}.`,
+			]);

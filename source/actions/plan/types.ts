@@ -3,6 +3,7 @@ import type {Policy, PolicyFlags} from '../../config/policy.ts';
 import type {Consequence} from '../../consequences/types.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {ApplyOutcomeStatus, FieldOwner} from '../../drift/types.ts';
+import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import type {PrunedRecord} from '../../release/history/revisions.ts';
@@ -12,6 +13,7 @@ import type {FieldChange} from '../../shared/diff/change.ts';
 import type {JsonValue, Mapping} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
 import type {Risk} from '../../triage/types.ts';
+import type {HookRun} from './hooks.ts';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type PlanBlocker = {
@@ -26,9 +28,6 @@ export type PlanBlocker = {
 	/** The argument of `--recreate` that removes this blocker. */
 	readonly recreate?: string;
 };
-
-/** The name of a plan in output and in the journal, usually the name of its action. */
-export type PlanAction = string;
 
 export type PlanStep = {
 	/** `run` invokes Helm, and `write` calls the Kubernetes API directly. */
@@ -68,11 +67,9 @@ export type ResourceRejection = {
 	readonly message: string;
 };
 
-export type PlannedObject = {
+export type PlannedObject = ObjectName & {
 	/** Example: `Deployment.apps/NAMESPACE/NAME`. */
 	readonly address: string;
-	readonly apiVersion: string;
-	readonly kind: string;
 	readonly change: 'create' | 'patch' | 'recreate' | 'delete' | 'keep' | 'same' | 'unknown';
 	readonly why: string;
 	/** Fields that differ from the desired state. Empty if the resource is created or deleted. */
@@ -92,6 +89,8 @@ export type PlannedObject = {
 	/** The whole resource after the plan, if it will exist and its live state was read. Unredacted. */
 	readonly predicted?: Mapping;
 };
+
+export type Prediction = Pick<PlannedObject, 'change' | 'why'>;
 
 /**
  * An image of the target revision and its use in the namespace: by a pod (`running`), only by a ReplicaSet without pods
@@ -146,7 +145,8 @@ export type PlanRisk = {readonly level: Risk; readonly reasons: readonly RiskRea
 
 /** A complete description of an action. The same value is previewed, executed and reported. */
 export type Plan = {
-	readonly action: PlanAction;
+	/** The name in output and in the journal, usually that of the action. */
+	readonly action: string;
 	readonly release: ReleaseReference;
 	readonly from: number | null;
 	/** The target revision if the plan performs a rollback, otherwise null. */
@@ -162,8 +162,8 @@ export type Plan = {
 	readonly invocation?: Invocation;
 	readonly steps: readonly PlanStep[];
 	readonly objects: readonly PlannedObject[];
-	/** Labels of the hooks that will run, such as `pre-rollback Job/name`. */
-	readonly hooks: readonly string[];
+	/** The hooks that will run, in order. Their manifests are unredacted. */
+	readonly hooks: readonly HookRun[];
 	/** Records that Helm prunes before creating the new revision. Empty with `--history-max=0`. */
 	readonly prunes: readonly PrunedRecord[];
 	/** Server-side or client-side apply. Null if Helm applies nothing or the method is unknown. */
@@ -206,6 +206,8 @@ export type ApplyOptions = {
 	readonly flags?: PolicyFlags;
 	/** Adds `--force-conflicts` from the plan screen. */
 	readonly force?: boolean;
+	/** Suspends the release's Flux HelmRelease before a rollback. */
+	readonly suspend?: boolean;
 	/** Leaves pod deletions and restarts out of the plan. */
 	readonly keepPods?: boolean;
 	/** The resources to delete before Helm runs, as the user named them. */
@@ -215,8 +217,6 @@ export type ApplyOptions = {
 export type RollbackOptions = ApplyOptions & {
 	/** Null selects the recommended revision. */
 	readonly to: number | null;
-	/** Suspends the release's Flux HelmRelease first. */
-	readonly suspend?: boolean;
 };
 
 export type RollbackPlan = Plan & {
@@ -231,7 +231,6 @@ export type RollbackPlan = Plan & {
 	readonly followUp?: readonly string[];
 };
 
-/** A release record's identity and version at planning time. */
 export type PinnedRecord = {
 	readonly name: string;
 	readonly uid: string | null;
@@ -257,3 +256,9 @@ export type PlanTarget = {
 	/** Codes of the blockers that the user has acknowledged. */
 	readonly acknowledge: readonly string[];
 };
+
+export const listPatches = ({steps}: Pick<Plan, 'steps'>): readonly PlannedPatch[] =>
+	steps.flatMap(({patch}) => patch ?? []);
+
+export const listResourcePatches = (plan: Pick<Plan, 'steps'>): readonly ObjectPatch[] =>
+	listPatches(plan).filter(patch => patch.subject === 'object');

@@ -18,9 +18,9 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {buildBasePlan, type PlanContext} from './build.ts';
-import {toConsequenceBlockers, toConsequenceNotes, toConsequenceWarnings} from './consequences.ts';
-import type {Plan, PlanAction, PlannedObject, PlanStep} from './types.ts';
-import {toPlanBlocker, type Blocker} from './blocker.ts';
+import {toConsequenceBlockers, isBlocking} from './consequences.ts';
+import {type Plan, type PlannedObject, type PlanStep, listPatches} from './types.ts';
+import type {Blocker} from './blocker.ts';
 
 /** Returns null if the field already has the value. Passing null as `to` removes the field. */
 export const buildFieldChange = (live: JsonValue, keys: readonly string[], to: JsonValue): ObjectChange | null => {
@@ -37,6 +37,10 @@ export const pinResource = (
 	const {uid, resourceVersion} = parseLiveObjectMetadata(live) ?? {uid: null, resourceVersion: null};
 	return uid === null || resourceVersion === null ? null : {apiVersion, kind, namespace, name, uid, resourceVersion};
 };
+
+/** The UID is empty for a resource that is yet to be created, or that comes from a file and can only be previewed. */
+export const toWriteTarget = (name: ObjectName, live: JsonValue): PinnedResource =>
+	pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
 
 /** `disowned` lists the field managers to remove from `managedFieldsPointer`. */
 export const buildResourcePatch = (
@@ -58,14 +62,9 @@ export const changesOnlyManagers = (patch: PlannedPatch): boolean =>
 	patch.subject === 'object' && patch.operation === 'patch' && listAllChanges(patch).length === 0;
 
 export const buildResourceDeletion = (target: PinnedResource, propagation: PropagationPolicy): ObjectPatch => ({
-	subject: 'object',
-	object: formatResourceAddress(target),
+	...buildResourcePatch(target, []),
 	operation: 'delete',
-	changes: [],
-	target,
 	propagation,
-	disowned: [],
-	owned: [],
 });
 
 /**
@@ -90,53 +89,34 @@ export function toNewResource(saved: Mapping): Mapping {
 }
 
 export type WritePlanContext = PlanContext & {
-	/** Blocker codes that the user has acknowledged. */
-	readonly acknowledge: readonly string[];
 	/** What the writes destroy. `planWrites` predicts it from the steps. */
 	readonly consequences?: readonly Consequence[];
 };
 
-/** The action-specific parts of a plan that writes directly to the Kubernetes API. */
-type PlannedWrites = Pick<Plan, 'checksums' | 'warnings'> & {
-	readonly from: number | null;
-	readonly steps: readonly PlanStep[];
+type PlannedWrites = Pick<Plan, 'from' | 'steps' | 'notes' | 'checksums' | 'warnings'> & {
 	readonly blockers: readonly Blocker[];
-	readonly notes: readonly string[];
-	/** The planned change to each live resource. Omitted if the plan writes only release records. */
+	/** Omitted if the plan writes only release records. */
 	readonly objects?: readonly PlannedObject[];
 	/** Overwriting values is what the user asked for, so their loss is only a warning. */
 	readonly discardsValues?: boolean;
 };
 
 /** Builds a plan that edits release records or live resources directly, without running Helm or hooks. */
-export function buildWritePlan<A extends PlanAction>(
+export function buildWritePlan<A extends string>(
 	action: A,
 	{consequences = [], ...context}: WritePlanContext,
-	{from, steps, blockers, notes, objects = [], warnings = [], checksums = {}, discardsValues = false}: PlannedWrites,
+	{blockers, objects = [], warnings = [], checksums = {}, discardsValues = false, ...contents}: PlannedWrites,
 ): Plan & {readonly action: A} {
 	const intended = consequences.filter(({kind}) => discardsValues && kind === 'values');
 	const others = consequences.filter(consequence => !intended.includes(consequence));
-	return {
-		...buildBasePlan(action, context.history.release, context, {
-			reasons: [...toConsequenceBlockers(others), ...blockers].map(blocker =>
-				toPlanBlocker(blocker, context.acknowledge),
-			),
-			steps,
-			objects,
-			consequences,
-			checksums,
-		}),
-		warnings: [...warnings, ...intended.map(({message}) => message), ...toConsequenceWarnings(others)],
+	return buildBasePlan(action, context, {
+		...contents,
+		objects,
+		consequences,
 		checksums,
-		from,
-		to: null,
-		hooks: [],
-		prunes: [],
-		method: null,
-		images: [],
-		policy: null,
-		notes: [...notes, ...toConsequenceNotes(consequences)],
-	};
+		blockers: [...toConsequenceBlockers(others), ...blockers],
+		warnings: [...warnings, ...intended.filter(item => isBlocking(item)).map(({message}) => message)],
+	});
 }
 
 /** Example: `Secret/NAMESPACE/NAME`. */
@@ -165,7 +145,7 @@ export const buildRecordPatch = (
 export const buildStatusPatch = (
 	revision: Revision,
 	status: 'failed' | 'deployed' | 'superseded',
-	description: string | null,
+	description = revision.record.decoded?.release?.description ?? null,
 ): RecordPatch => {
 	const release = revision.record.decoded?.release ?? null;
 	return buildRecordPatch(revision, [
@@ -175,11 +155,15 @@ export const buildStatusPatch = (
 	]);
 };
 
+export const createSupersedeStep = (old: Revision, label: string, effect: string): PlanStep =>
+	createWriteStep(buildStatusPatch(old, 'superseded'), {
+		title: `mark ${label} superseded (payload and label)`,
+		effect,
+	});
+
 export const buildRecordDeletion = (revision: Revision): RecordPatch => ({
-	subject: 'record',
-	object: formatRecordAddress(revision.record.object),
+	...buildRecordPatch(revision, []),
 	operation: 'delete',
-	changes: [],
 });
 
 /** Splits a patch into payload changes and label changes. */
@@ -205,15 +189,10 @@ export const createRecordSizeBlocker = (name: string, bytes: number): Blocker =>
 
 /** Reports release records that would exceed the API server's size limit after patching. */
 export const checkRecordSizes = (steps: readonly PlanStep[], records: readonly Revision[]): readonly Blocker[] =>
-	steps.flatMap(({patch}): Blocker[] => {
-		const target = records.find(
-			({record}) =>
-				patch?.subject === 'record' &&
-				patch.operation === 'patch' &&
-				patch.object === formatRecordAddress(record.object),
-		);
+	listPatches({steps}).flatMap((patch): Blocker[] => {
+		const target = records.find(({record}) => patch.object === formatRecordAddress(record.object));
 		const release = target?.record.decoded?.release ?? null;
-		if (patch?.subject !== 'record' || target === undefined || release === null) {
+		if (patch.subject !== 'record' || patch.operation !== 'patch' || target === undefined || release === null) {
 			return [];
 		}
 

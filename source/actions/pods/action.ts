@@ -12,11 +12,10 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
 import {createWriteExecutor} from '../execute/writes.ts';
 import {createCheckStep, createHistoryBackupStep, getOwningRelease} from '../plan/build.ts';
-import {isDiagnosed, openPlanningSession} from '../plan/facts.ts';
+import {isDiagnosed, openPlanningSession, listWorkloadPods} from '../plan/facts.ts';
 import type {Plan, PlanTarget} from '../plan/types.ts';
 import {buildWritePlan, type WritePlanContext} from '../plan/writes.ts';
 import {findStoredRevision} from '../preflight/apply-facts.ts';
-import {listWorkloadPods} from '../recovery/workload-pods.ts';
 import {planWrites} from '../writes/collect.ts';
 import {planPodDeletions, planRestarts, type LiveWorkload} from './plan.ts';
 

@@ -15,9 +15,8 @@ import type {HelmContext, HelmFacts} from '../plan/context.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
 import type {ApplyOptions, PlannedImage, PlannedObject} from '../plan/types.ts';
 import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
-import type {UserIdentity} from './user.ts';
+import type {UserIdentity} from './permissions.ts';
 
-/** Images used by a namespace's pods and ReplicaSets. */
 export type RunningImages = {readonly pods: ReadonlySet<string>; readonly replicaSets: ReadonlySet<string>};
 
 /**
@@ -91,12 +90,7 @@ export const findNewestRecord = (history: History): Revision | null =>
  * Derives the apply method from the target revision and the installed Helm version. Without a Helm binary, assumes the
  * major version that wrote the target.
  */
-export const getApplyMethod = ({
-	helm,
-	history,
-	to,
-	rendered,
-}: Pick<ApplyFacts, 'helm' | 'history' | 'to' | 'rendered'>): HelmApplyMethod => {
+export const getApplyMethod = ({helm, history, to, rendered}: BaseApplyFacts): HelmApplyMethod => {
 	if (rendered?.operation === 'install') {
 		return isHelmAtLeast(helm, 4, 0) ? 'ssa' : 'csa';
 	}

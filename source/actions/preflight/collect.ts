@@ -1,8 +1,14 @@
 import type {PolicyFlags, PolicyOperation} from '../../config/policy.ts';
 import {resolvePolicy} from '../../config/resolve-policy.ts';
+import type {Release} from '../../helm/types.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult, ResourceLookup} from '../../kubernetes/types.ts';
-import type {ManifestObject} from '../../manifest/objects.ts';
+import {
+	type ManifestObject,
+	readHookDocuments,
+	readManifestDocuments,
+	resolveManifestObjects,
+} from '../../manifest/objects.ts';
 import type {Redactor} from '../../redact/types.ts';
 import type {History} from '../../release/history/types.ts';
 import {identifyCluster} from '../../session/identity.ts';
@@ -14,22 +20,9 @@ import {drainSteps, type ProgressStep} from '../../shared/progress.ts';
 import {fail, notRequested, ok, toKnown, toUnknown, type MaybeKnown, type Result} from '../../shared/result.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {getApplyMethod, type ApplyFacts} from './apply-facts.ts';
-import type {DryRunResult, LiveHookResource} from './dry-run-result.ts';
-import type {HelmContext} from '../plan/context.ts';
+import type {DryRunResult, DryRunConflict} from './dry-run-result.ts';
+import {type HelmContext, getKnownResource, keepLast} from '../plan/context.ts';
 import {buildDesiredHook, listRetainedRollbackHooks} from './hook-objects.ts';
-
-/** A missing Helm binary or an unrecognized version becomes a blocker, so planning can continue. */
-const findHelmForPlan = async (
-	{helm}: Pick<Session, 'helm'>,
-	signal: AbortSignal,
-): Promise<Pick<ApplyFacts, 'helm' | 'helmProblem'>> => {
-	const found = (await helm?.find(signal)) ?? null;
-	if (found === null) {
-		return {helm: null, helmProblem: null};
-	}
-
-	return found.ok ? {helm: found.value, helmProblem: null} : {helm: null, helmProblem: found.problem};
-};
 
 export type ReleaseState = Pick<LoadedHistory, 'history' | 'serverTime'> & {
 	readonly facts: Pick<HelmContext, 'lock' | 'owners' | 'localRun' | 'gitops'>;
@@ -54,6 +47,8 @@ export const collectHelmContext = async (
 		return cluster;
 	}
 
+	// A missing Helm binary or an unrecognized version becomes a blocker, so planning can continue.
+	const helm = await session.helm?.find(signal);
 	return ok({
 		release,
 		history,
@@ -65,17 +60,13 @@ export const collectHelmContext = async (
 		acknowledge,
 		owners: triageFacts.owners,
 		gitops: triageFacts.gitops,
-		...(await findHelmForPlan(session, signal)),
+		helm: helm?.ok === true ? helm.value : null,
+		helmProblem: helm?.ok === false ? helm.problem : null,
 		cluster: cluster.value,
 		helmFlags: location.helmFlags,
 		policy: resolvePolicy(
 			operation,
-			{
-				context: cluster.value.context,
-				namespace: cluster.value.namespace,
-				name: release.name,
-				isOwned: triageFacts.owners.length > 0,
-			},
+			{...cluster.value, name: release.name, isOwned: triageFacts.owners.length > 0},
 			session.config.policies,
 			flags,
 		),
@@ -104,32 +95,25 @@ const maxConcurrentDryRuns = 32;
 /** A resource to dry-run, including the metadata that Helm adds. */
 type DryRunTarget = Pick<PlannedObject, 'address' | 'wanted'>;
 
-const toDryRunResult = (
-	result: Result<DryRunApplyResult>,
-	conflicts: Extract<DryRunResult, {kind: 'applied'}>['conflicts'],
-): DryRunResult => {
+function toDryRunResult(result: Result<DryRunApplyResult>, conflicts: readonly DryRunConflict[]): DryRunResult {
 	if (!result.ok) {
 		return {kind: 'not-tried', why: result.problem.message};
 	}
 
 	const response = result.value;
-	switch (response.kind) {
-		case 'applied': {
-			return {kind: 'applied', value: response.value, conflicts};
-		}
-
-		case 'conflict': {
-			// A forced apply should never conflict, so this response is inconclusive.
-			return {kind: 'not-tried', why: response.message};
-		}
-
-		case 'refused': {
-			return response.code === 'dry-run-forbidden'
-				? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${response.message}`}
-				: response;
-		}
+	if (response.kind === 'applied') {
+		return {kind: 'applied', value: response.value, conflicts};
 	}
-};
+
+	// A forced apply should never conflict, so this response is inconclusive.
+	if (response.kind === 'conflict') {
+		return {kind: 'not-tried', why: response.message};
+	}
+
+	return response.code === 'dry-run-forbidden'
+		? {kind: 'not-tried', why: `an admission webhook does not support dry runs: ${response.message}`}
+		: response;
+}
 
 /**
  * Applies without force to find conflicts. If there are any, retries with force to get the merged result and see
@@ -171,19 +155,8 @@ const toKnownResource = (response: Result<ResourceLookup>, {kind}: AddressedReso
 		return toUnknown(response.problem, `get ${kind}`);
 	}
 
-	switch (response.value.found) {
-		case 'here': {
-			return toKnown(response.value.value);
-		}
-
-		case 'absent': {
-			return toKnown(null);
-		}
-
-		case 'unseen': {
-			return notRequested;
-		}
-	}
+	const lookup = response.value;
+	return lookup.found === 'unseen' ? notRequested : toKnown(lookup.found === 'here' ? lookup.value : null);
 };
 
 /**
@@ -209,20 +182,13 @@ export const readResourcesByAddress = async (
 	return live;
 };
 
-/** The facts that determine which hooks run and how Helm applies them. */
-type RollbackHookFacts = Parameters<typeof listRetainedRollbackHooks>[0] & Parameters<typeof getApplyMethod>[0];
-
-/** Runs a server-side dry run for each hook resource that already exists. */
 export const dryRunExistingHooks = async (
 	cluster: Cluster,
 	objects: readonly ManifestObject[],
 	live: ReadonlyMap<string, MaybeKnown<JsonValue>>,
 	signal: AbortSignal,
 ): Promise<ReadonlyMap<string, DryRunResult>> => {
-	const existing = objects.filter(({address}) => {
-		const found = live.get(address);
-		return found?.known === true && found.value !== null;
-	});
+	const existing = objects.filter(({address}) => getKnownResource(live.get(address)) !== null);
 	return drainSteps(
 		dryRunResources(
 			cluster,
@@ -238,13 +204,12 @@ export const dryRunExistingHooks = async (
  */
 export const readExistingHookResources = async (
 	cluster: Cluster,
-	facts: RollbackHookFacts,
+	facts: ApplyFacts,
 	redactor: Redactor,
 	signal: AbortSignal,
 ): Promise<ApplyFacts['hookObjects']> => {
-	const objects = new Map(listRetainedRollbackHooks(facts).map(({object}) => [object.address, object]))
-		.values()
-		.toArray();
+	const hooks = listRetainedRollbackHooks(facts).map(({object}) => object);
+	const objects = keepLast(hooks, ({address}) => address);
 	if (objects.length === 0) {
 		return new Map();
 	}
@@ -255,11 +220,24 @@ export const readExistingHookResources = async (
 			? await dryRunExistingHooks(cluster, objects, live, signal)
 			: new Map<string, DryRunResult>();
 	return new Map(
-		live
-			.entries()
-			.map(([address, found]): readonly [string, LiveHookResource] => [
-				address,
-				{live: found, dryRunResult: dryRunResults.get(address) ?? null},
-			]),
+		Array.from(live, ([key, found]) => [key, {live: found, dryRunResult: dryRunResults.get(key) ?? null}]),
 	);
 };
+
+/** Reads the resources of a revision, hooks included, that `isWanted` selects. Leaves out missing and unread ones. */
+export async function readRevisionResources(
+	{cluster, redactor}: Session,
+	release: Release | null,
+	{namespace, isWanted}: {readonly namespace: string; readonly isWanted: (object: ManifestObject) => boolean},
+	signal: AbortSignal,
+): Promise<ReadonlyArray<ManifestObject & {readonly live: JsonValue}>> {
+	const documents = [
+		...(await readManifestDocuments(release?.manifest ?? '', signal)),
+		...(await readHookDocuments(release?.hooks ?? [], signal)),
+	];
+	const objects = resolveManifestObjects(documents, namespace, null).filter(object => isWanted(object));
+	const found = cluster === null ? null : await readResourcesByAddress(objects, cluster, redactor, signal);
+	return objects
+		.map(object => ({...object, live: getKnownResource(found?.get(object.address))}))
+		.filter(({live}) => live !== null);
+}

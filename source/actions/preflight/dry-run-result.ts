@@ -21,24 +21,12 @@ export type DryRunResult =
 /** A live hook resource and the result of a dry-run apply over it, which is null if no dry run was made. */
 export type LiveHookResource = {readonly live: MaybeKnown<JsonValue>; readonly dryRunResult: DryRunResult | null};
 
-type RejectedDryRun = Extract<DryRunResult, {readonly kind: 'refused'}>;
-
 /** API server errors about immutable fields, which apply to every apply method. */
 export const immutableErrorPattern =
 	/field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iu;
 
 /** Admission sees the resulting resource, whichever request produced it and whatever status it answers with. */
 const admissionErrorPattern = /admission webhook|failed calling webhook|ValidatingAdmissionPolicy/u;
-
-const toPermissionRejection = ({message, verb}: RejectedDryRun): ResourceRejection => ({
-	code: 'may-not-write',
-	message: `You lack permission to ${verb!}, and Helm uses your credentials: ${message}`,
-});
-
-const toServerRejection = ({message}: RejectedDryRun): ResourceRejection => ({
-	code: 'refused',
-	message: `The API server rejected the dry run: ${shortenRejectedValues(message)}`,
-});
 
 /**
  * Predicts from a rejected server-side dry run whether Helm's write will fail. Returns null if the result is
@@ -57,42 +45,32 @@ export const inferRejectionFromDryRun = (
 	}
 
 	const {code, message, verb} = dryRunResult;
+	const rejection: ResourceRejection = {
+		code: 'refused',
+		message: `The API server rejected the dry run: ${shortenRejectedValues(message)}`,
+	};
 	if (method === 'csa' && code !== 'dry-run-forbidden' && admissionErrorPattern.test(message)) {
 		// A webhook that cannot be called may be repaired by this very operation, before Helm reaches the resource.
-		return {
-			...toServerRejection(dryRunResult),
-			...(message.includes('failed calling') && {code: 'may-be-refused'}),
-		};
+		return message.includes('failed calling') ? {...rejection, code: 'may-be-refused'} : rejection;
 	}
 
-	switch (code) {
-		case 'dry-run-forbidden': {
-			return null;
-		}
-
-		case 'forbidden': {
-			if (verb !== null) {
-				return method === 'ssa' || exists ? toPermissionRejection(dryRunResult) : null;
-			}
-
-			return toServerRejection(dryRunResult);
-		}
-
-		case 'invalid': {
-			// A CRD cannot drop a version in which objects may be stored, however it is written.
-			return method === 'ssa' ||
-				message.includes('status.storedVersions') ||
-				(exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: '))
-				? toServerRejection(dryRunResult)
-				: null;
-		}
-
-		case 'not-found':
-		case 'other': {
-			// A kind that is not served has its own blocker.
-			return method === 'ssa' && !message.startsWith('no matches for kind')
-				? toServerRejection(dryRunResult)
-				: null;
-		}
+	if (code === 'forbidden' && verb !== null) {
+		const denial = `You lack permission to ${verb}, and Helm uses your credentials: ${message}`;
+		return method === 'ssa' || exists ? {code: 'may-not-write', message: denial} : null;
 	}
+
+	// A kind that is not served has its own blocker.
+	const isRepeated = method === 'ssa' && !message.startsWith('no matches for kind');
+	const isRejected = {
+		'dry-run-forbidden': false,
+		forbidden: true,
+		// A CRD cannot drop a version in which objects may be stored, however it is written.
+		invalid:
+			method === 'ssa' ||
+			message.includes('status.storedVersions') ||
+			(exists ? immutableErrorPattern.test(message) : message.includes(' is invalid: ')),
+		'not-found': isRepeated,
+		other: isRepeated,
+	}[code];
+	return isRejected ? rejection : null;
 };

@@ -6,17 +6,18 @@ import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult, DryRunWrite} from '../../kubernetes/types.ts';
 import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
-import {isMapping, type Mapping} from '../../shared/json.ts';
+import type {Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
 import type {Blocker} from '../plan/blocker.ts';
-import type {Plan} from '../plan/types.ts';
+import {readLiveResource} from '../plan/facts.ts';
+import {type Plan, listPatches} from '../plan/types.ts';
 import {getPatchRecordName, splitRecordChanges} from '../plan/writes.ts';
 
 type PlannedWrites = Pick<Plan, 'release' | 'cluster' | 'steps'>;
 
 async function readLive(cluster: Cluster, name: ObjectName, signal: AbortSignal): Promise<Mapping | null> {
-	const [read] = await cluster.read([name], signal);
-	return read?.ok === true && read.value.found === 'here' && isMapping(read.value.value) ? read.value.value : null;
+	const read = await readLiveResource({cluster}, name, signal);
+	return read.ok ? read.value : null;
 }
 
 const toStub = ({apiVersion, kind, namespace, name}: ObjectName): Mapping => ({
@@ -91,7 +92,7 @@ export async function findRejectedWrites(
 		return [];
 	}
 
-	const patches = plan.steps.flatMap(({patch}) => patch ?? []);
+	const patches = listPatches(plan);
 	const firstWrites = patches.filter(patch => patches.find(({object}) => object === patch.object) === patch);
 	const blockers = await Promise.all(
 		firstWrites.map(async patch => {

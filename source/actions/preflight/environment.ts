@@ -40,7 +40,6 @@ export const checkActiveLock = ({lock, clientDead}: Pick<ApplyFacts, 'lock' | 'c
 				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
 				lock.reasons.map(reason => ` ${reason}`).join('') +
 				(lock.explainsOverride ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'),
-			object: null,
 		},
 	];
 };
@@ -61,13 +60,8 @@ export const checkManagedByOtherTool = ({owners, gitops}: Pick<ApplyFacts, 'owne
 		}));
 
 /** Helm takes no lock for an uninstall, so a recent `uninstalling` record may mean that one is still running. */
-export const checkUninstallInProgress = ({
-	history,
-	now,
-	staleAfter,
-	clientDead,
-	localRun = notRequested,
-}: Pick<ApplyFacts, 'history' | 'now' | 'staleAfter' | 'clientDead' | 'localRun'>): readonly Blocker[] => {
+export const checkUninstallInProgress = (context: HelmContext): readonly Blocker[] => {
+	const {history, now, staleAfter, clientDead, localRun = notRequested} = context;
 	const newest = findNewestRecord(history);
 	if (newest?.status !== 'uninstalling' || clientDead !== null || wasAbandonedByLocalHelm(localRun, newest)) {
 		return [];
@@ -86,7 +80,6 @@ export const checkUninstallInProgress = ({
 						`Revision ${newest.revision} is being ` +
 						`uninstalled${age === null ? '' : ` (updated ${Math.max(0, Math.round(age))} s ago)`}. ` +
 						'If the uninstall is still running, it will delete the restored resources.',
-					object: null,
 				},
 			];
 };
@@ -111,7 +104,6 @@ export const checkApplyMethodPreserved = ({
 						`Helm 4 created revision ${affected.revision} (apply_method ${affected.applyMethod}). ` +
 						`Helm ${helm.version} permanently drops that field, so the next Helm 4 upgrade will use ` +
 						'client-side apply. Use Helm 4 if you can.',
-					object: null,
 				},
 			]
 		: [];
@@ -130,7 +122,6 @@ export const checkForceConflictsSupported: ApplyCheck = facts =>
 						`--force-conflicts requires server-side apply, but this ${getOperation(facts)} uses client-side ` +
 						`apply${facts.helm?.major === 3 ? ', as Helm 3 always does' : `, as revision ${facts.rendered ? facts.history.helmView.last : facts.to} did`}. ` +
 						'Helm would create a revision and then fail.',
-					object: null,
 				},
 			]
 		: [];
@@ -143,16 +134,11 @@ export const checkWaitForJobs = ({policy: {wait, waitForJobs}}: Pick<ApplyFacts,
 					message:
 						'--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly ' +
 						`(${formatPolicySource(wait.source)}). Helm would silently skip waiting for Jobs.`,
-					object: null,
 				},
 			]
 		: [];
 
-export const checkHelmSupported = ({
-	helm,
-	helmProblem: helmError,
-	backend,
-}: Pick<ApplyFacts, 'helm' | 'helmProblem' | 'backend'>): readonly Blocker[] => {
+export const checkHelmSupported = ({helm, helmProblem: helmError, backend}: HelmContext): readonly Blocker[] => {
 	if (backend === 'folder') {
 		return [];
 	}
@@ -165,7 +151,6 @@ export const checkHelmSupported = ({
 				message:
 					`${helmError?.message ?? 'Helm was not found.'} The command can be previewed but not run.` +
 					(helmError?.hint === undefined || helmError.hint === null ? '' : ` ${helmError.hint}`),
-				object: null,
 				isFatal: true,
 			},
 		];

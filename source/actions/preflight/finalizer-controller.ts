@@ -1,8 +1,16 @@
-import {getContainers, getLabels, getPodTemplate, listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
-import {getIntegerField, getResourceStatus, getStringList} from '../../kubernetes/object-fields.ts';
+import {countReadyPods} from '../../consequences/outages.ts';
+import {
+	getContainers,
+	getLabels,
+	getPodTemplate,
+	objectAt,
+	textAt,
+	getFinalizers,
+	getRawManagedFields,
+} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getDesiredPods} from '../../kubernetes/workloads.ts';
-import {getObjectField, isApiObject, type JsonValue} from '../../shared/json.ts';
+import {isApiObject, type JsonValue} from '../../shared/json.ts';
 
 /** A workload that appears to handle a finalizer, with its ready and desired pod counts. */
 type ControllerCandidate = {readonly workload: string; readonly ready: number; readonly wanted: number};
@@ -72,9 +80,8 @@ export const matchController = (live: JsonValue, keywords: readonly string[]): C
 		stripRegistryHost(textAt(container, 'image') ?? ''),
 	);
 	const searchText = [name, namespace, ...Object.values(getLabels(live)), ...images].join(' ').toLowerCase();
-	const ready = getIntegerField(getResourceStatus(live), kind === 'DaemonSet' ? 'numberReady' : 'readyReplicas') ?? 0;
 	return keywords.some(keyword => searchText.includes(keyword))
-		? {workload: `${kind}/${namespace ?? ''}/${name}`, ready, wanted: getDesiredPods(live)}
+		? {workload: `${kind}/${namespace ?? ''}/${name}`, ready: countReadyPods(live), wanted: getDesiredPods(live)}
 		: null;
 };
 
@@ -94,16 +101,14 @@ const controlPlaneFinalizers: ReadonlySet<string> = new Set([
  */
 export type ThirdPartyFinalizer = {readonly name: string; readonly writer: string | null};
 
-const findFinalizerManager = (metadata: Readonly<Record<string, unknown>>, name: string): string | null => {
-	const entry = listAt(metadata, 'managedFields').find(candidate =>
+const findFinalizerManager = (live: JsonValue, name: string): string | null => {
+	const entry = getRawManagedFields(live).find(candidate =>
 		Object.hasOwn(objectAt(candidate, 'fieldsV1.f:metadata.f:finalizers'), `v:${JSON.stringify(name)}`),
 	);
 	return textAt(entry, 'manager');
 };
 
-export const listThirdPartyFinalizers = (live: JsonValue): readonly ThirdPartyFinalizer[] => {
-	const metadata = getObjectField(live, 'metadata');
-	return getStringList(metadata, 'finalizers')
+export const listThirdPartyFinalizers = (live: JsonValue): readonly ThirdPartyFinalizer[] =>
+	getFinalizers(live)
 		.filter(name => !controlPlaneFinalizers.has(name))
-		.map(name => ({name, writer: findFinalizerManager(metadata, name)}));
-};
+		.map(name => ({name, writer: findFinalizerManager(live, name)}));

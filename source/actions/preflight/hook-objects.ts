@@ -1,16 +1,22 @@
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
-import type {Hook} from '../../helm/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getOwnField, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getLiveHookOutcome} from '../../triage/queries.ts';
-import type {Blocker} from '../plan/blocker.ts';
-import {resolveResources} from '../plan/context.ts';
-import {formatHookLabel, isDeletedBeforeCreation} from '../plan/hooks.ts';
-import {getApplyMethod, isSequencedRollback, listTargetHooks, type ApplyCheck, type ApplyFacts} from './apply-facts.ts';
+import type {Blocker, BlockerCode} from '../plan/blocker.ts';
+import {resolveResources, isAbsent} from '../plan/context.ts';
+import {formatHookLabel, isDeletedBeforeCreation, type HookRun, isAwaitedHook} from '../plan/hooks.ts';
+import {
+	getApplyMethod,
+	isSequencedRollback,
+	listTargetHooks,
+	type ApplyCheck,
+	type ApplyFacts,
+	getOperation,
+} from './apply-facts.ts';
 import type {LiveHookResource} from './dry-run-result.ts';
 
 /** A hook resource without the `before-hook-creation` policy, which Helm does not delete before running the hook. */
-export type RetainedHook = {readonly event: string; readonly hook: Hook; readonly object: ManifestObject};
+export type RetainedHook = HookRun & {readonly object: ManifestObject};
 
 /**
  * Lists, in execution order, rollback hook resources that an earlier run may have left behind. Empty with `--no-hooks`.
@@ -57,158 +63,90 @@ const getRollbackHookExecution = (facts: ApplyFacts): HookExecution => ({
 
 const leftoverHookHint = 'Once the old hook has finished, save its logs and delete it, or skip hooks with --no-hooks.';
 
-const createHookFailureBlocker = (
-	{event, object}: RetainedHook,
-	{leaves: describeFailureState}: HookExecution,
-	message: string,
-): Blocker => ({
-	code: 'hook-object-fails',
-	message: `${message}: ${describeFailureState(event)}. ${leftoverHookHint}`,
-	object: object.address,
-});
+/** Builds the blockers about one hook. Each `effect` continues a sentence that begins with the hook's name. */
+function createHookBlockers(retained: RetainedHook, {leaves}: HookExecution) {
+	const subject = `Hook ${formatHookLabel(retained)}`;
+	const block = (code: BlockerCode, message: string): readonly Blocker[] => [
+		{code, message: `${message} ${leftoverHookHint}`, object: retained.object.address},
+	];
+	return {
+		policy: `delete policy ${retained.hook.deletePolicies.join(', ')}`,
+		fails: (effect: string) => block('hook-object-fails', `${subject} ${effect}: ${leaves(retained.event)}.`),
+		isSkipped: (effect: string) => block('hook-object-exists', `${subject} ${effect}`),
+	};
+}
 
-const createHookSkippedBlocker = ({object}: RetainedHook, message: string): Blocker => ({
-	code: 'hook-object-exists',
-	message: `${message} ${leftoverHookHint}`,
-	object: object.address,
-});
+/** A hook that runs at both rollback events collides with the resource left by its own first run. */
+function checkRepeatedHook(retained: RetainedHook, execution: HookExecution, firstEvent: string): readonly Blocker[] {
+	const {policy, fails, isSkipped} = createHookBlockers(retained, execution);
+	if (execution.method === 'csa') {
+		return fails(`will fail, because its resource already exists after its ${firstEvent} run (${policy})`);
+	}
 
-const formatDeletePolicy = ({hook}: RetainedHook): string => `delete policy ${hook.deletePolicies.join(', ')}`;
-
-/** Helm waits for Job and Pod hooks to finish. Other kinds succeed as soon as they exist. */
-const isAwaitedHook = ({object: {kind}}: RetainedHook): boolean => kind === 'Job' || kind === 'Pod';
+	const effect =
+		`also runs at ${firstEvent} and leaves its ${retained.object.kind} behind (${policy}). ` +
+		'Server-side apply reuses it, so Helm reports success without a second run.';
+	return isAwaitedHook(retained.object) ? isSkipped(effect) : [];
+}
 
 /**
  * Server-side apply reuses an existing hook resource. Helm then checks its status, not whether it ran again (verified
  * on Helm 4.3.1).
  */
-const checkServerSideHook = (
-	retained: RetainedHook,
-	execution: HookExecution,
-	live: JsonValue,
-	{dryRunResult}: LiveHookResource,
-): readonly Blocker[] => {
-	const label = formatHookLabel(retained.event, retained.hook);
-	if (dryRunResult?.kind === 'refused') {
-		return [
-			createHookFailureBlocker(
-				retained,
-				execution,
-				`Hook ${label} still exists from an earlier run (${formatDeletePolicy(retained)}), and the API ` +
-					`server rejects the update: ${dryRunResult.message}`,
-			),
-		];
-	}
-
-	if (dryRunResult?.kind === 'applied' && dryRunResult.conflicts.length > 0) {
-		return [
-			createHookFailureBlocker(
-				retained,
-				execution,
-				`Hook ${label} will fail with a conflict, because ${dryRunResult.conflicts[0]!.manager} ` +
-					'manages a resource with that name and --force-conflicts does not apply to hooks',
-			),
-		];
-	}
-
-	if (!isAwaitedHook(retained)) {
-		return [];
-	}
-
-	switch (getLiveHookOutcome(live)) {
-		case 'succeeded': {
-			return [
-				createHookSkippedBlocker(
-					retained,
-					`Hook ${label} will not run: a completed ${retained.object.kind} from an earlier run still ` +
-						`exists (${formatDeletePolicy(retained)}). ` +
-						'Server-side apply leaves it unchanged, and Helm treats the hook as successful.',
-				),
-			];
-		}
-
-		case 'failed': {
-			return [
-				createHookFailureBlocker(
-					retained,
-					execution,
-					`Hook ${label} will fail immediately, because server-side apply reuses the failed ` +
-						`${retained.object.kind} from an earlier run (${formatDeletePolicy(retained)})`,
-				),
-			];
-		}
-
-		default: {
-			return [
-				createHookSkippedBlocker(
-					retained,
-					`Hook ${label} will not run again: the ${retained.object.kind} from an earlier run has not ` +
-						`finished (${formatDeletePolicy(retained)}). Helm will wait for it instead.`,
-				),
-			];
-		}
-	}
-};
-
-/** A hook that runs at both rollback events collides with the resource left by its own first run. */
-const checkRepeatedHook = (retained: RetainedHook, execution: HookExecution): readonly Blocker[] => {
-	const label = formatHookLabel(retained.event, retained.hook);
-	if (execution.method === 'csa') {
-		return [
-			createHookFailureBlocker(
-				retained,
-				execution,
-				`Hook ${label} will fail, because its resource already exists after its ${retained.event.replace('post-', 'pre-')} run ` +
-					`(${formatDeletePolicy(retained)})`,
-			),
-		];
-	}
-
-	return isAwaitedHook(retained)
-		? [
-				createHookSkippedBlocker(
-					retained,
-					`Hook ${label} also runs at ${retained.event.replace('post-', 'pre-')} and leaves its ${retained.object.kind} behind ` +
-						`(${formatDeletePolicy(retained)}). Server-side apply reuses it, so Helm reports success ` +
-						'without a second run.',
-				),
-			]
-		: [];
-};
-
-export const checkExistingHookResource = (
+export function checkExistingHookResource(
 	retained: RetainedHook,
 	execution: HookExecution,
 	found: LiveHookResource | undefined,
-): readonly Blocker[] => {
-	if (found === undefined || (found.live.known && found.live.value === null)) {
+): readonly Blocker[] {
+	if (found === undefined || isAbsent(found.live)) {
 		return [];
 	}
 
-	if (!found.live.known) {
-		return [
-			{
-				code: 'object-unread',
-				message:
-					`Could not check whether hook ${formatHookLabel(retained.event, retained.hook)} still exists ` +
-					`from an earlier run (${formatDeletePolicy(retained)}). ` +
-					'If it does, the hook will fail or be treated as successful without running.',
-				object: retained.object.address,
-			},
-		];
+	const {live, dryRunResult} = found;
+	const {kind, address} = retained.object;
+	const {policy, fails, isSkipped} = createHookBlockers(retained, execution);
+	if (!live.known) {
+		const message =
+			`Could not check whether hook ${formatHookLabel(retained)} still exists from an earlier run (${policy}). ` +
+			'If it does, the hook will fail or be treated as successful without running.';
+		return [{code: 'object-unread', message, object: address}];
 	}
 
-	return execution.method === 'csa'
-		? [
-				createHookFailureBlocker(
-					retained,
-					execution,
-					`Hook ${formatHookLabel(retained.event, retained.hook)} will fail, because a resource with ` +
-						`that name already exists (${formatDeletePolicy(retained)})`,
-				),
-			]
-		: checkServerSideHook(retained, execution, found.live.value, found);
-};
+	if (execution.method === 'csa') {
+		return fails(`will fail, because a resource with that name already exists (${policy})`);
+	}
+
+	if (dryRunResult?.kind === 'refused') {
+		return fails(
+			`still exists from an earlier run (${policy}), and the API server rejects the update: ${dryRunResult.message}`,
+		);
+	}
+
+	if (dryRunResult?.kind === 'applied' && dryRunResult.conflicts.length > 0) {
+		return fails(
+			`will fail with a conflict, because ${dryRunResult.conflicts[0]!.manager} ` +
+				'manages a resource with that name and --force-conflicts does not apply to hooks',
+		);
+	}
+
+	if (!isAwaitedHook({kind})) {
+		return [];
+	}
+
+	const outcome = getLiveHookOutcome(live.value);
+	if (outcome === 'failed') {
+		return fails(
+			`will fail immediately, because server-side apply reuses the failed ${kind} from an earlier run (${policy})`,
+		);
+	}
+
+	return isSkipped(
+		outcome === 'succeeded'
+			? `will not run: a completed ${kind} from an earlier run still exists (${policy}). ` +
+					'Server-side apply leaves it unchanged, and Helm treats the hook as successful.'
+			: `will not run again: the ${kind} from an earlier run has not finished (${policy}). Helm will wait for it instead.`,
+	);
+}
 
 /**
  * Reports leftover hook resources that no delete policy removes before the hook runs.
@@ -229,6 +167,6 @@ export const checkLeftoverRollbackHooks: ApplyCheck = facts => {
 		const blockers = checkExistingHookResource(firstRun, execution, facts.hookObjects.get(entry.object.address));
 		return blockers.length > 0 || entry.hook.deletePolicies.includes('hook-succeeded')
 			? []
-			: checkRepeatedHook(entry, execution);
+			: checkRepeatedHook(entry, execution, `pre-${getOperation(facts)}`);
 	});
 };

@@ -1,8 +1,9 @@
 import {blocksHelmBuild} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {capitalize} from '../../shared/format.ts';
-import type {ApplyFacts} from './apply-facts.ts';
 import type {Blocker} from '../plan/blocker.ts';
+import {formatReleaseArgument, quoteTriageCommand} from '../plan/commands.ts';
+import type {HelmFacts} from '../plan/context.ts';
 
 /**
  * Documents that Helm loads together. `where` names their source in messages, and `effect` describes what happens if
@@ -22,27 +23,27 @@ const deduplicateBlockers = (blockers: readonly Blocker[]): readonly Blocker[] =
 		.toArray()
 		.toReversed();
 
-const formatMigrationHint = ({revision}: ManifestGroup, release: string): string =>
-	revision === null
+function formatMigrationHint({revision}: ManifestGroup, facts: HelmFacts): string {
+	const command = `repair ${formatReleaseArgument(facts)} --fix=apis --in-place --record=${revision}`;
+	return revision === null
 		? ''
-		: ` If a replacement API exists, migrate to it with \`helm-triage repair ${release} --fix=apis ` +
-			`--in-place --record=${revision}\`.`;
-
-type ApiCheckFacts = Pick<ApplyFacts, 'served' | 'backend' | 'cluster' | 'history'>;
+		: ` If a replacement API exists, migrate to it with ${quoteTriageCommand(facts, command)}.`;
+}
 
 /**
  * Reports the first use of each kind that is not served or whose API group did not respond. `discoveryFailureImpact`
  * explains the risk if API discovery failed entirely.
  */
-export const checkKindsServed = (
-	{served, backend, cluster, history: {release}}: ApiCheckFacts,
+const checkKindsServed = (
+	facts: HelmFacts,
 	groups: readonly ManifestGroup[],
 	discoveryFailureImpact: string,
 ): readonly Blocker[] => {
+	const {served, backend} = facts;
 	if (!served.known) {
 		return backend === 'folder'
 			? []
-			: [{code: 'discovery-failed', message: `API discovery failed. ${discoveryFailureImpact}.`, object: null}];
+			: [{code: 'discovery-failed', message: `API discovery failed. ${discoveryFailureImpact}.`}];
 	}
 
 	const kinds = new Set(served.value.kinds.map(({apiVersion, kind}) => `${apiVersion} ${kind}`));
@@ -55,25 +56,14 @@ export const checkKindsServed = (
 				}
 
 				const object = `${apiVersion} ${kind}`;
-				return [
-					served.value.unavailableGroups.includes(apiVersion)
-						? {
-								code: 'kind-unanswered',
-								message: `The API group of ${object} (${where}, line ${line}) is not responding. Until it recovers, ${effect}.`,
-								object,
-							}
-						: {
-								code: 'kind-not-served',
-								message:
-									`The API server does not serve ${object} (${where}, line ${line}). ` +
-									`${effect}.` +
-									formatMigrationHint(
-										group,
-										`${release.namespace ?? cluster.namespace}/${release.name}`,
-									),
-								object,
-							},
-				];
+				const subject = `${object} (${where}, line ${line})`;
+				if (served.value.unavailableGroups.includes(apiVersion)) {
+					const message = `The API group of ${subject} is not responding. Until it recovers, ${effect}.`;
+					return [{code: 'kind-unanswered', message, object}];
+				}
+
+				const message = `The API server does not serve ${subject}. ${effect}.${formatMigrationHint(group, facts)}`;
+				return [{code: 'kind-not-served', message, object}];
 			}),
 		),
 	);
@@ -83,7 +73,7 @@ export const checkKindsServed = (
  * Reports documents that Helm cannot parse. This includes text on a `---` line, which causes `invalid Yaml document
  * separator` (verified on Helm 3.22.0 and 4.3.1).
  */
-export const checkManifestSyntax = (groups: readonly ManifestGroup[]): readonly Blocker[] =>
+const checkManifestSyntax = (groups: readonly ManifestGroup[]): readonly Blocker[] =>
 	groups.flatMap(({where, documents, effect}) =>
 		documents.flatMap(({errors: parseErrors, source}): Blocker[] => {
 			const parseError = parseErrors.find(candidate => blocksHelmBuild(candidate));
@@ -98,3 +88,8 @@ export const checkManifestSyntax = (groups: readonly ManifestGroup[]): readonly 
 					];
 		}),
 	);
+
+export const checkManifests: typeof checkKindsServed = (facts, groups, discoveryFailureImpact) => [
+	...checkKindsServed(facts, groups, discoveryFailureImpact),
+	...checkManifestSyntax(groups),
+];

@@ -1,10 +1,9 @@
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
-import {parseResourceAddress} from '../../manifest/address.ts';
 import {getStorageResource} from '../../release/record/storage-object.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import type {Session} from '../../session/types.ts';
-import type {Plan, PlannedObject} from '../plan/types.ts';
+import {type Plan, type PlannedObject, listPatches} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import type {DeniedPermission, HelmFacts} from '../plan/context.ts';
 import {findRejectedWrites} from './dry-run-writes.ts';
@@ -50,7 +49,7 @@ const selectDenied = async <T extends {readonly query: PermissionQuery}>(
 };
 
 type HelmOperations = {
-	readonly objects: ReadonlyArray<Pick<PlannedObject, 'address' | 'apiVersion' | 'kind' | 'change'>>;
+	readonly objects: ReadonlyArray<Pick<PlannedObject, 'address' | 'apiVersion' | 'kind' | 'namespace' | 'change'>>;
 	readonly records: ReadonlyArray<DeniedPermission['verb']>;
 };
 
@@ -64,9 +63,8 @@ export const findMissingHelmPermissions = async (
 	const kinds = facts.served.known ? (facts.served.value.kinds as readonly ServedKind[]) : [];
 	const checks = [
 		...records.flatMap(verb => buildRecordQueries(verb, facts).map(query => ({verb, address: null, query}))),
-		...objects.flatMap(({address, apiVersion, kind, change}) => {
+		...objects.flatMap(({address, change, ...target}) => {
 			const verb = change === 'recreate' ? 'create' : change;
-			const target = {apiVersion, kind, namespace: parseResourceAddress(address).namespace};
 			return verb === 'create' || verb === 'delete'
 				? buildResourceQueries(verb, target, kinds).map(query => ({verb, address, query}))
 				: [];
@@ -97,8 +95,8 @@ async function findDeniedWrites(
 ): Promise<readonly Blocker[]> {
 	const discovery = await cluster.discover(signal);
 	const kinds = discovery.ok ? discovery.value.kinds : [];
-	const checks = plan.steps.flatMap(({patch}) =>
-		patch === null ? [] : buildPatchQueries(patch, plan, kinds).map(query => ({query, object: patch.object})),
+	const checks = listPatches(plan).flatMap(patch =>
+		buildPatchQueries(patch, plan, kinds).map(query => ({query, object: patch.object})),
 	);
 	const denied = await selectDenied(cluster, checks, signal);
 	return denied.map(({query: {verb, group, resource, namespace}, object}) => ({
@@ -125,4 +123,12 @@ export async function findWriteBlockers(
 		findRejectedWrites(cluster, plan, signal),
 	]);
 	return blockers.flat();
+}
+
+/** The user who runs the plan. Null values are unknown. */
+export type UserIdentity = {readonly name: string | null; readonly groups: readonly string[] | null};
+
+export async function readUserIdentity(cluster: Cluster, signal: AbortSignal): Promise<UserIdentity> {
+	const [name, groups] = await Promise.all([cluster.whoAmI(signal), cluster.listGroups?.(signal)]);
+	return {name: name.ok ? name.value : null, groups: groups?.ok === true ? groups.value : null};
 }

@@ -3,14 +3,11 @@ import {filterLocationMismatches, isMisplacedRecord} from '../../release/history
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
-import {validateHelmArguments} from '../plan/context.ts';
-import type {PlannedObject} from '../plan/types.ts';
+import {validateHelmArguments, type HelmContext} from '../plan/context.ts';
 import {findNewestRecord, findStoredRevision, type ApplyCheck, type ApplyFacts} from './apply-facts.ts';
 
 /** Rejects names that Helm or a shell could misinterpret. */
-export const checkRollbackArguments = (
-	facts: Pick<ApplyFacts, 'release' | 'cluster' | 'helmFlags'>,
-): readonly Blocker[] => {
+export const checkRollbackArguments = (facts: HelmContext): readonly Blocker[] => {
 	const validationError = validateHelmArguments(facts);
 	return validationError === null
 		? []
@@ -34,7 +31,6 @@ export const checkRollbackTarget: ApplyCheck = ({history, to, release}) => {
 			{
 				code: 'target-missing',
 				message: `Revision ${to} of ${release.name} does not exist. It was pruned, deleted or never created.`,
-				object: null,
 			},
 		];
 	}
@@ -82,13 +78,7 @@ export const checkLatestRecordDecodable = ({history}: Pick<ApplyFacts, 'history'
 	checkLatestRecord(history, 'It would reuse that number and fail with "release: already exists".');
 
 /** Helm 3.22.0 and 4.3.1 panic on a record without `info` and may leave the release locked. An uninstall has no `to`. */
-export const checkRollbackRecordInfo = ({
-	history,
-	to,
-}: {
-	readonly history: History;
-	readonly to?: number;
-}): readonly Blocker[] => {
+export const checkRollbackRecordInfo = ({history, to}: HelmContext & {readonly to?: number}): readonly Blocker[] => {
 	const touched = new Set([history.helmView.last, ...(to === undefined ? [] : [history.helmView.deployed, to])]);
 	return history.revisions
 		.filter(
@@ -102,9 +92,6 @@ export const checkRollbackRecordInfo = ({
 		}));
 };
 
-const formatNamespacedName = (namespace: string | null, name: string): string =>
-	namespace === null ? name : `${namespace}/${name}`;
-
 /** If a record was moved or copied, Helm trusts its payload and changes the wrong namespace without an error. */
 export const checkMisplacedRecords = ({history}: Pick<ApplyFacts, 'history'>): readonly Blocker[] => {
 	const misplaced = history.revisions.filter(revision => isMisplacedRecord(revision));
@@ -115,13 +102,13 @@ export const checkMisplacedRecords = ({history}: Pick<ApplyFacts, 'history'>): r
 			message:
 				`Revision ${revision ?? '?'} has ${field} ${body} in its payload but ${metadataValue} in its ` +
 				'metadata, so it was copied or restored from elsewhere. Helm would use the value in the payload.',
-			object: formatNamespacedName(object.namespace, object.name),
+			object: object.namespace === null ? object.name : `${object.namespace}/${object.name}`,
 		};
 	});
 	const anomalies = history.anomalies.filter(({code}) => code === 'elsewhere');
 	return blockers.length > 0
 		? blockers
-		: anomalies.map(({message}): Blocker => ({code: 'record-elsewhere', message, object: null}));
+		: anomalies.map(({message}): Blocker => ({code: 'record-elsewhere', message}));
 };
 
 /** True if the revision was working until the release was uninstalled, so its status does not indicate a failure. */
@@ -147,12 +134,9 @@ export const checkTargetCompleted: ApplyCheck = ({history, to}) => {
 			message:
 				`${target.completed === false ? `Revision ${to} did not complete` : `Revision ${to} may never have completed`} ` +
 				`(${target.status ?? 'no status'}${description}). Helm will apply its resources anyway.`,
-			object: null,
 		},
 	];
 };
-
-const isUntouched = ({change}: PlannedObject): boolean => change === 'same' || change === 'keep';
 
 /**
  * Reports a rollback that would only run hooks and add a revision. It is not reported if the live resources have
@@ -164,7 +148,7 @@ export const checkNoOpRollback: ApplyCheck = ({history, to, current, target}, ch
 	const isSame =
 		isReadable &&
 		changes.created.length + changes.changed.length + changes.dropped.length === 0 &&
-		objects.every(object => isUntouched(object));
+		objects.every(({change}) => change === 'same' || change === 'keep');
 	return last?.status === 'deployed' && isSame && findStoredRevision(history, to)?.record.decoded?.ok === true
 		? [
 				{
@@ -173,7 +157,6 @@ export const checkNoOpRollback: ApplyCheck = ({history, to, current, target}, ch
 						to === last.revision
 							? `Revision ${to} is already deployed.`
 							: `Revision ${to} has the same manifest as deployed revision ${last.revision}, so only hooks could change anything.`,
-					object: null,
 				},
 			]
 		: [];

@@ -62,7 +62,7 @@ export const checkOrderPreserved = (facts: SequencingFacts, operation: PolicyOpe
 		(isSupported ? `The wait strategy is ${wait}` : 'This Helm does not support --wait=ordered') +
 		`, so the order is lost: all resources are ${operation === 'uninstall' ? 'deleted' : 'applied'} at once. ` +
 		(isSupported ? 'Pass --wait=ordered to keep it.' : 'To keep it, choose a build that does with --helm PATH.');
-	return [{code: 'helm-drops-sequence', message, object: null}];
+	return [{code: 'helm-drops-sequence', message}];
 };
 
 /** A released Helm sends the two-slash annotation and fails after it has created a revision. */
@@ -79,5 +79,5 @@ export const checkSequencingPreserved: ApplyCheck = facts => {
 		(others.length === 0 ? '' : ` and ${formatCount(others.length, 'other resource')}`) +
 		`: ${sequencingKeys.groupDependencies} is not a valid annotation key, and this Helm does not strip it. ` +
 		'Choose a build that supports --wait=ordered with --helm PATH, or upgrade to a chart without the annotation.';
-	return [{code: 'sequence-annotation', message, object: null}, ...warnings];
+	return [{code: 'sequence-annotation', message}, ...warnings];
 };

@@ -17,20 +17,17 @@ import {addSuspension} from '../flux/suspension.ts';
 import {thenWaitForFlux} from '../flux/wait.ts';
 import {collectFactsForPlan, openPlanningSession, type DiagnosedSession} from '../plan/facts.ts';
 import {resumesFlux} from '../plan/flux-steps.ts';
-import {getUnacknowledgedBlockers, type Plan, type PlanTarget} from '../plan/types.ts';
+import {getUnacknowledgedBlockers, type Plan, type PlanTarget, listResourcePatches} from '../plan/types.ts';
 import {toggleSuspend} from '../toggles.ts';
 import {planRepair, readJobLogs} from './collect.ts';
 import {buildRevisionRecord} from './removed-apis.ts';
-
-/** `maxBytes` limits the decompressed size of a release record. */
-type RepairSourceOptions = {readonly history: History; readonly now: number; readonly maxBytes: number};
 
 /**
  * Applies the plan's field changes. A new revision is copied from the revision in the `from` value of its `version`
  * change.
  */
-const createRepairWriteSource = ({history, now, maxBytes}: RepairSourceOptions): WriteSource => ({
-	...createPatchWriteSource(maxBytes),
+const createRepairWriteSource = ({maxDecodedBytes}: Session, history: History, now: number): WriteSource => ({
+	...createPatchWriteSource(maxDecodedBytes),
 	saved(patch) {
 		const from = patch.changes.find(({path}) => path === 'version')?.from;
 		const source = history.revisions.find(({revision, record}) => revision === from && record.decoded?.ok === true);
@@ -74,23 +71,17 @@ const collectJobLogBackups = async (
 	const isAcknowledged =
 		plan.reasons.some(({code, acknowledged}) => code === 'log-unread' && acknowledged) &&
 		getUnacknowledgedBlockers(plan).length === 0;
-	for (const {patch} of plan.steps) {
-		if (
-			cluster === null ||
-			patch?.subject !== 'object' ||
-			patch.operation !== 'delete' ||
-			patch.target.kind !== 'Job'
-		) {
-			continue;
-		}
-
-		const {logs, isUnreadable: hasReadError} = await readJobLogs(
-			{cluster, redactor},
+	const jobs = listResourcePatches(plan).filter(
+		({operation, target}) => operation === 'delete' && target.kind === 'Job',
+	);
+	for (const patch of jobs) {
+		const {logs, isUnreadable} = await readJobLogs(
+			{cluster: cluster!, redactor},
 			patch.target,
 			logBackupLimits,
 			signal,
 		);
-		if (hasReadError && !isAcknowledged) {
+		if (isUnreadable && !isAcknowledged) {
 			return fail(
 				'forbidden',
 				`Cannot back up the logs of ${patch.object}: they are no longer readable.`,
@@ -126,12 +117,9 @@ async function* planRepairUnderFlux(
 	return plan.ok ? ok(await addSuspension(diagnosed, plan.value, {facts, suspend, acknowledge}, signal)) : plan;
 }
 
-/** A confirmed repair plan and the options needed to rebuild it. */
-type RepairExecution = Omit<RepairRequest, 'kind'> & {readonly plan: Plan};
-
 export async function* executeRepair(
 	session: Session,
-	{plan, ...request}: RepairExecution,
+	{plan, ...request}: Omit<RepairRequest, 'kind'> & {readonly plan: Plan},
 	signal: AbortSignal,
 ): AsyncTask<WriteOutcome> {
 	const loaded = yield* loadHistoryOrEmpty(session, plan.release, signal);
@@ -140,11 +128,7 @@ export async function* executeRepair(
 	}
 
 	// Reloading the history is safe because each record is verified against the plan before it is written.
-	const source = createRepairWriteSource({
-		history: loaded.value,
-		now: session.clock.now(),
-		maxBytes: session.maxDecodedBytes,
-	});
+	const source = createRepairWriteSource(session, loaded.value, session.clock.now());
 	const replan: Replan = (current, target) => planRepairUnderFlux(current, {...request, ...target}, signal);
 	const beside: ExtraBackupFiles = async verifiedPlan => collectJobLogBackups(session, verifiedPlan, signal);
 	const run = executeWrites(session, {plan, replan, source, beside}, signal);
@@ -196,21 +180,6 @@ const flagsByFix: Readonly<Record<FixCode, readonly string[]>> = {
 
 const fixSpecificFlags = ['record', 'believe', 'object', 'finalizer', 'in-place', 'keep'] as const;
 
-const parseKeepLimit = (text: string | null): Result<number | null> => {
-	if (text === null) {
-		return ok(null);
-	}
-
-	const limit = Number(text);
-	return /^\d{1,6}$/u.test(text) && limit > 0
-		? ok(limit)
-		: fail(
-				'usage',
-				`"${text}" is not a valid number of revisions to keep.`,
-				'Pass a positive integer, such as --keep 10.',
-			);
-};
-
 /** Returns null without `--fix`, and a `usage` error if a flag is missing or does not apply to the selected repair. */
 const parseRepairChoice = (flags: FlagValues): Result<RepairOptions | null> => {
 	const fix = fixCodes.find(code => code === flags.text('fix')) ?? null;
@@ -239,19 +208,23 @@ const parseRepairChoice = (flags: FlagValues): Result<RepairOptions | null> => {
 		);
 	}
 
-	const limit = parseKeepLimit(flags.text('keep'));
-	if (!limit.ok) {
-		return limit;
+	const keep = flags.text('keep');
+	if (keep !== null && !(/^\d{1,6}$/u.test(keep) && Number(keep) > 0)) {
+		return fail(
+			'usage',
+			`"${keep}" is not a valid number of revisions to keep.`,
+			'Pass a positive integer, such as --keep 10.',
+		);
 	}
 
-	return fix === 'prune' && limit.value === null
+	return fix === 'prune' && keep === null
 		? fail('usage', '--fix prune requires the number of revisions to keep.', "Pass --keep N. Helm's default is 10.")
 		: ok({
 				fix,
 				record: flags.text('record'),
 				believe: (['body', 'label'] as const).find(side => side === flags.text('believe')) ?? null,
 				inPlace: flags.isSet('in-place'),
-				limit: limit.value,
+				limit: keep === null ? null : Number(keep),
 				objects: flags.list('object'),
 				finalizer: flags.text('finalizer'),
 			});
@@ -289,13 +262,13 @@ export const repair: Action<RepairRequest> = {
 	},
 	parse({flags}): Result<RepairRequest | null> {
 		const parsed = parseRepairChoice(flags);
-		return parsed.ok
-			? ok(
-					parsed.value === null
-						? null
-						: {kind: 'repair', choice: parsed.value, ...(flags.isSet('suspend') && {suspend: true})},
-				)
-			: parsed;
+		if (!parsed.ok) {
+			return parsed;
+		}
+
+		return ok(
+			parsed.value && {kind: 'repair', choice: parsed.value, ...(flags.isSet('suspend') && {suspend: true})},
+		);
 	},
 	plan: planRepairUnderFlux,
 	execute: executeRepair,

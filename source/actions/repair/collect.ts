@@ -11,11 +11,12 @@ import {getTargetNamespace, isMisplacedRecord} from '../../release/history/ident
 import type {History, ReleaseReference} from '../../release/history/types.ts';
 import {findSameNameReleases, type ReleaseQuery} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
-import {isApiObject, type JsonValue} from '../../shared/json.ts';
+import {isApiObject} from '../../shared/json.ts';
 import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/repairs.ts';
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
+import type {PlanTarget} from '../plan/types.ts';
 import {
 	getControllerKeywords,
 	listThirdPartyFinalizers,
@@ -29,7 +30,6 @@ import type {RepairFacts, RepairTarget} from './types.ts';
 
 type AvailableRepairs = {readonly release: ReleaseReference; readonly offers: readonly RepairSuggestion[]};
 
-/** Lists the repairs that apply to a release, each with its evidence, effect and command. */
 export async function* listRepairs(
 	session: Session,
 	{namespace, name}: ReleaseQuery,
@@ -39,17 +39,10 @@ export async function* listRepairs(
 	return read.ok ? ok({release: read.value.history.release, offers: suggestRepairs(read.value.facts)}) : read;
 }
 
-type LogTailLimits = Pick<LogQuery, 'lines' | 'bytes' | 'timestamps'>;
-
 type JobLog = {readonly pod: string; readonly container: string; readonly text: string};
 
 /** The logs of a Job's pods, with a flag that is set if the pods or any log could not be read. */
 type JobLogs = {readonly logs: readonly JobLog[]; readonly isUnreadable: boolean};
-
-const listPodContainerNames = (pod: JsonValue): readonly string[] =>
-	[...listAt(pod, 'spec.initContainers'), ...listAt(pod, 'spec.containers')].flatMap(
-		container => textAt(container, 'name') ?? [],
-	);
 
 /**
  * Reads the log tail of every container in a Job's pods. Containers that never ran, or whose logs the node discarded,
@@ -58,7 +51,7 @@ const listPodContainerNames = (pod: JsonValue): readonly string[] =>
 export const readJobLogs = async (
 	session: Pick<Session, 'redactor'> & {readonly cluster: Cluster},
 	{kind, namespace, name}: ObjectName,
-	limits: LogTailLimits,
+	limits: Pick<LogQuery, 'lines' | 'bytes' | 'timestamps'>,
 	signal: AbortSignal,
 ): Promise<JobLogs> => {
 	// Triage lists all pods of the namespace too, so a plan finds this list in the cache.
@@ -71,7 +64,11 @@ export const readJobLogs = async (
 	const sources = pods.value
 		.filter(item => isApiObject(item))
 		.filter(pod => isControlledBy(pod, {kind, metadata: {name}}))
-		.flatMap(live => listPodContainerNames(live).map(container => ({live, pod: getName(live), container})));
+		.flatMap(live =>
+			[...listAt(live, 'spec.initContainers'), ...listAt(live, 'spec.containers')]
+				.flatMap(container => textAt(container, 'name') ?? [])
+				.map(container => ({live, pod: getName(live), container})),
+		);
 	const reads = await Promise.all(
 		sources.map(async source =>
 			reader.readUnredacted({...source, ...limits, namespace: namespace ?? '', previous: false}, signal),
@@ -87,8 +84,6 @@ export const readJobLogs = async (
 
 /** The cluster state needed to repair live resources. Empty for repairs that edit only release records. */
 type RepairTargetFacts = Pick<RepairFacts, 'live' | 'readErrors' | 'controller'>;
-
-const emptyRepairTargetFacts: RepairTargetFacts = {live: [], readErrors: [], controller: null};
 
 /**
  * Resolves the resources that the user specified. The `hook-jobs` repair defaults to all of the release's hook Jobs.
@@ -109,8 +104,6 @@ const resolveRepairTargets = (
 		: requested.filter(name => stored.has(formatResourceAddress(name)));
 };
 
-const controllerWorkloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet'] as const;
-
 /** Searches workloads in all namespaces for the controller likely to handle a finalizer. */
 export const findFinalizerController = async (
 	cluster: Cluster,
@@ -121,7 +114,9 @@ export const findFinalizerController = async (
 	const writer = listThirdPartyFinalizers(live).find(({name}) => name === finalizer)?.writer ?? null;
 	const tokens = getControllerKeywords(finalizer, writer);
 	const lists = await Promise.all(
-		controllerWorkloadKinds.map(async kind => cluster.list(buildListQuery('apps/v1', kind, null), signal)),
+		['Deployment', 'StatefulSet', 'DaemonSet'].map(async kind =>
+			cluster.list(buildListQuery('apps/v1', kind, null), signal),
+		),
 	);
 	return {
 		found: lists.flatMap(list =>
@@ -136,17 +131,6 @@ export const findFinalizerController = async (
 /** The same request as triage makes, so that a log it has read is not read again. */
 const logProbeLimits = {...logLimits, timestamps: true} as const;
 
-const checkJobLogAvailability = async (
-	session: Parameters<typeof readJobLogs>[0],
-	name: ObjectName,
-	signal: AbortSignal,
-): Promise<RepairTarget['logs']> => {
-	const {logs, isUnreadable: unread} = await readJobLogs(session, name, logProbeLimits, signal);
-	return unread ? 'unreadable' : logs.length === 0 ? 'none' : 'there';
-};
-
-type RepairReadSession = Pick<Session, 'redactor' | 'cluster'>;
-
 /** Includes the default namespace for resources specified without one. */
 type RepairTargetQuery = {readonly history: History; readonly choice: RepairOptions; readonly location: string};
 
@@ -155,12 +139,12 @@ type RepairTargetQuery = {readonly history: History; readonly choice: RepairOpti
  * back up and whether a finalizer's controller is running.
  */
 const readRepairTargets = async (
-	{cluster, redactor}: RepairReadSession,
+	{cluster, redactor}: Session,
 	{history, choice, location: defaultNamespace}: RepairTargetQuery,
 	signal: AbortSignal,
 ): Promise<RepairTargetFacts> => {
 	if (cluster === null || (choice.fix !== 'hook-jobs' && choice.fix !== 'finalizer')) {
-		return emptyRepairTargetFacts;
+		return {live: [], readErrors: [], controller: null};
 	}
 
 	const discovery = await cluster.discover(signal);
@@ -177,15 +161,12 @@ const readRepairTargets = async (
 			unread.push(`${formatResourceAddress(name)} could not be read: ${response.problem.message}`);
 		} else if (response.value.found === 'here') {
 			redactor.learnJson(response.value.value);
-			live.push({
-				address: formatResourceAddress(name),
-				name,
-				live: response.value.value,
-				logs:
-					choice.fix === 'hook-jobs'
-						? await checkJobLogAvailability({cluster, redactor}, name, signal)
-						: null,
-			});
+			const read =
+				choice.fix === 'hook-jobs'
+					? await readJobLogs({cluster, redactor}, name, logProbeLimits, signal)
+					: null;
+			const logs = read && (read.isUnreadable ? 'unreadable' : read.logs.length === 0 ? 'none' : 'there');
+			live.push({address: formatResourceAddress(name), name, live: response.value.value, logs});
 		}
 	}
 
@@ -197,11 +178,7 @@ const readRepairTargets = async (
 	return {live, readErrors: unread, controller};
 };
 
-type RepairInput = ReleaseQuery & {
-	readonly choice: RepairOptions;
-	/** Blocker codes that the user acknowledged. */
-	readonly acknowledge: readonly string[];
-};
+type RepairInput = PlanTarget & Pick<RepairFacts, 'choice' | 'suspend'>;
 
 /**
  * Lists the namespaces of other releases with this name. Searches only if a record's payload names a different
@@ -217,7 +194,7 @@ async function* findOriginalNamespaces(
 	}
 
 	const found = yield* findSameNameReleases(session, history.release, signal);
-	return found.known ? found.value.flatMap(({namespace}) => (namespace === null ? [] : [namespace])) : null;
+	return found.known ? found.value.flatMap(({namespace}) => namespace ?? []) : null;
 }
 
 /** Returns null for a dump without API discovery data. */
@@ -241,7 +218,7 @@ const discoverServedApis = async (
 /** Plans a repair from the release records and live resources. Makes no changes. */
 export async function* planRepair(
 	session: Session,
-	{namespace, name, choice, acknowledge}: RepairInput,
+	{namespace, name, choice, acknowledge, suspend = false}: RepairInput,
 	signal: AbortSignal,
 ): AsyncTask<RepairPlan> {
 	const cachedSession = openPlanningSession(session);
@@ -259,6 +236,6 @@ export async function* planRepair(
 
 	const location = getTargetNamespace(history.release) ?? session.location.namespace;
 	const found = await readRepairTargets(cachedSession, {history, choice, location}, signal);
-	const repair = {...found, history, facts, choice, originals, served: served.value, acknowledge};
+	const repair = {...found, history, facts, choice, originals, served: served.value, acknowledge, suspend};
 	return planWrites(cachedSession, repair, context => buildRepairPlan({...repair, ...context}), signal);
 }

@@ -8,16 +8,19 @@ import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {readFieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
-import {joinWithAnd} from '../../shared/format.ts';
+import {joinWithAnd, compact} from '../../shared/format.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
 import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getForeignOwnedResources} from '../../triage/queries.ts';
 import {createRepairSuggestion, describeRewrites, offerEditRevert} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
+import {createBlocker} from '../plan/blocker.ts';
+import {createPlannedResource, toPlannedField} from '../plan/build.ts';
+import type {PlannedObject, PlanStep} from '../plan/types.ts';
 import {buildResourcePatch, createOwnershipStep, createWriteStep, pinResource} from '../plan/writes.ts';
+import {isNamed} from '../writes/recreate.ts';
 import {findStalePods} from './stale-pods.ts';
-import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
+import {createBlockedRepair, type Fix} from './types.ts';
 
 /** After a failed operation, a difference from the latest manifest is an edit only if a person made it. */
 function listEditedResources(facts: Facts): readonly ObjectDrift[] {
@@ -55,20 +58,16 @@ function planRevert(
 	resource: ObjectDrift,
 	{release}: Facts,
 ): {readonly steps: readonly PlanStep[]; readonly object: PlannedObject} {
-	const {address, apiVersion, kind, namespace, live, document} = resource;
+	const {address, namespace, live, document} = resource;
 	const desired = buildDesiredObject(document!.value, {
 		release: release.name,
 		namespace: getTargetNamespace(release) ?? '',
 		namespaced: namespace !== null,
 	});
 	const reverted = revertEdits(resource, desired);
-	const fields = listEdits(resource).map(({path, blame}): PlannedField => ({
-		...readFieldChange(path, {before: live, after: reverted}),
-		outcome: 'restored',
-		reason: 'set back to the manifest',
-		owner: blame,
-		taken: false,
-	}));
+	const fields = listEdits(resource).map(({path, blame}) =>
+		toPlannedField(readFieldChange(path, {before: live, after: reverted}), 'set back to the manifest', blame),
+	);
 	const target = pinResource(resource, live) ?? {...getLiveObjectName(live), uid: '', resourceVersion: ''};
 	const patch = buildResourcePatch(target, listChanges(live, reverted));
 	const precondition = 'the resource has the same UID and the same values in these fields';
@@ -89,26 +88,15 @@ function planRevert(
 		),
 		createOwnershipStep(target),
 	];
-	const object = {
-		address,
-		apiVersion,
-		kind,
-		fields,
-		live,
-		wanted: reverted,
-		predicted: asMapping(reverted),
-		uid: target.uid,
-		refusal: null,
-		owner: null,
+	const states = {live, wanted: reverted, predicted: asMapping(reverted), uid: target.uid};
+	return {
+		steps,
+		object: createPlannedResource(resource, {change: 'patch', why: 'edited outside Helm', fields, ...states}),
 	};
-	return {steps, object: {...object, change: 'patch', why: 'edited outside Helm'}};
 }
 
-const matches = ({address, kind, name}: ObjectDrift, argument: string): boolean =>
-	[address, `${kind}/${name}`].some(spelling => spelling.toLowerCase() === argument.toLowerCase());
-
 function explainNoEdit({drift}: Facts, name: string): string {
-	const resource = drift.known ? drift.value.report.objects.find(object => matches(object, name)) : undefined;
+	const resource = drift.known ? drift.value.report.objects.find(object => isNamed(object, [name])) : undefined;
 	if (resource === undefined) {
 		return 'The release has no such resource, or it was not read.';
 	}
@@ -137,8 +125,8 @@ export const driftFix: Fix = {
 			}),
 	plan({facts, choice: {objects: names}}) {
 		const edited = listEditedResources(facts);
-		const selected = edited.filter(resource => names.some(name => matches(resource, name)));
-		const unknown = names.find(name => !edited.some(resource => matches(resource, name)));
+		const selected = edited.filter(resource => isNamed(resource, names));
+		const unknown = names.find(name => !edited.some(resource => isNamed(resource, [name])));
 		const choices =
 			edited.length === 0
 				? 'No resource is edited.'
@@ -159,12 +147,11 @@ export const driftFix: Fix = {
 			objects,
 			skippedRestarts: findStalePods(facts, objects),
 			blockers: [],
-			notes: [
+			notes: compact([
 				describeRewrites(objects.flatMap(({fields}) => fields.map(({owner}) => owner?.manager))),
-				...(selected.some(resource => isConfig(resource))
-					? ['Pods are not restarted. Restart those that read these values only at startup.']
-					: []),
-			],
+				selected.some(resource => isConfig(resource)) &&
+					'Pods are not restarted. Restart those that read these values only at startup.',
+			]),
 			check: 'check that the fields match the manifest',
 		};
 	},

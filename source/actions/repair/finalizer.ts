@@ -1,16 +1,17 @@
+import {getFinalizers} from '../../kubernetes/fields.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
 import {describeFinalizerPurpose, finalizerOffers} from '../../triage/repairs.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import {type Blocker, createBlocker} from '../plan/blocker.ts';
 import {listThirdPartyFinalizers} from '../preflight/finalizer-controller.ts';
 import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
 import {
 	createBlockedRepair,
-	createBlocker,
 	type Fix,
 	type PlannedRepair,
 	type RepairFacts,
 	type RepairTarget,
+	blockRepair,
 } from './types.ts';
 
 /** Blocks removal unless the finalizer's controller was found and has no ready pods. */
@@ -59,8 +60,7 @@ const planFinalizerRemoval = (
 	{address, live, name}: RepairTarget,
 	finalizer: string,
 ): PlannedRepair => {
-	const {metadata} = live as {readonly metadata: {readonly finalizers: readonly string[]}};
-	const remainingFinalizers = metadata.finalizers.filter(candidate => candidate !== finalizer);
+	const remainingFinalizers = getFinalizers(live).filter(candidate => candidate !== finalizer);
 	const target = pinResource(name, live);
 	const change = buildFieldChange(
 		live,
@@ -68,12 +68,10 @@ const planFinalizerRemoval = (
 		remainingFinalizers.length === 0 ? null : remainingFinalizers,
 	);
 	return target === null || change === null
-		? createBlockedRepair(
-				createBlocker(
-					'not-repairable',
-					'The resource has no UID or resourceVersion, so it cannot be patched safely.',
-					address,
-				),
+		? blockRepair(
+				'not-repairable',
+				'The resource has no UID or resourceVersion, so it cannot be patched safely.',
+				address,
 			)
 		: {
 				from: null,
@@ -133,21 +131,20 @@ export const finalizer: Fix = {
 		const {choice, live, readErrors} = repair;
 		const [found] = live;
 		if (choice.finalizer === null || choice.objects.length !== 1) {
-			return createBlockedRepair(
-				createBlocker('name-one', 'Specify one resource and one finalizer: --object ADDRESS --finalizer NAME.'),
+			return blockRepair(
+				'name-one',
+				'Specify one resource and one finalizer: --object ADDRESS --finalizer NAME.',
 			);
 		}
 
 		if (found === undefined || live.length > 1) {
-			return createBlockedRepair(
-				createBlocker(
-					found === undefined ? 'nothing-to-repair' : 'name-one',
-					readErrors[0] ??
-						(found === undefined
-							? 'The resource was not found.'
-							: `The name matches several resources: ${joinWithAnd(live.map(({address}) => address))}.`),
-					choice.objects[0],
-				),
+			return blockRepair(
+				found === undefined ? 'nothing-to-repair' : 'name-one',
+				readErrors[0] ??
+					(found === undefined
+						? 'The resource was not found.'
+						: `The name matches several resources: ${joinWithAnd(live.map(({address}) => address))}.`),
+				choice.objects[0],
 			);
 		}
 

@@ -7,15 +7,15 @@ import {splitManifest} from '../../manifest/split.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {History} from '../../release/history/types.ts';
-import {joinWithAnd} from '../../shared/format.ts';
+import {joinWithAnd, compact} from '../../shared/format.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
 import {createRepairSuggestion} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import {type Blocker, createBlocker} from '../plan/blocker.ts';
 import {buildResourceDeletion, createWriteStep, pinResource} from '../plan/writes.ts';
-import {createBlockedRepair, createBlocker, type Fix, type RepairFacts, type RepairTarget} from './types.ts';
+import {createBlockedRepair, type Fix, type RepairFacts, type RepairTarget, blockRepair} from './types.ts';
 
 /** Returns null if the Job has not finished. */
 const getJobResult = (live: JsonValue): 'succeeded' | 'failed' | null => {
@@ -118,33 +118,25 @@ export const hookJobsFix: Fix = {
 		const jobs = selectJobsToDelete(repair);
 		const readBlockers = repair.readErrors.map(message => createBlocker('object-unread', message));
 		if (jobs.length === 0) {
-			return createBlockedRepair(
-				...readBlockers,
-				...(readBlockers.length > 0
-					? []
-					: [
-							createBlocker(
-								'nothing-to-repair',
-								repair.choice.objects.length === 0
-									? 'This release has no finished hook Jobs.'
-									: `${joinWithAnd(repair.choice.objects)}: Job not found.`,
-							),
-						]),
-			);
+			const {objects} = repair.choice;
+			const message =
+				objects.length === 0
+					? 'This release has no finished hook Jobs.'
+					: `${joinWithAnd(objects)}: Job not found.`;
+			return readBlockers.length > 0
+				? createBlockedRepair(...readBlockers)
+				: blockRepair('nothing-to-repair', message);
 		}
 
 		return {
 			from: null,
 			writes: jobs.flatMap(job => buildJobDeletionSteps(job)),
 			blockers: [...readBlockers, ...jobs.flatMap(job => checkJobDeletable(job, repair))],
-			notes: [
+			notes: compact([
 				...jobs.filter(({logs}) => logs === 'none').map(({address}) => `${address} no longer has logs.`),
-				...(repair.facts.lock === null
-					? []
-					: [
-							'Hook results show how far the pending operation got. Unlock the release before deleting this evidence.',
-						]),
-			],
+				repair.facts.lock !== null &&
+					'Hook results show how far the pending operation got. Unlock the release before deleting this evidence.',
+			]),
 			check: `check that ${joinWithAnd(jobs.map(({address}) => address))} ${jobs.length === 1 ? 'is' : 'are'} deleted`,
 		};
 	},

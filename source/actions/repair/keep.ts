@@ -1,5 +1,4 @@
 import {getApiGroup} from '../../kubernetes/resource-name.ts';
-import {formatResourceAddress} from '../../manifest/address.ts';
 import {isResourceList, readResourceHeader} from '../../manifest/document.ts';
 import {editManifest} from '../../manifest/edit.ts';
 import {
@@ -13,13 +12,14 @@ import {getTargetNamespace, isMisplacedRecord} from '../../release/history/ident
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {joinWithAnd} from '../../shared/format.ts';
-import {asMapping, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {getForeignOwnedResources} from '../../triage/queries.ts';
 import {createRepairSuggestion, formatRepairRecordLabel, isDecodedRevision} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import {replaceValue} from '../../values/paths.ts';
+import {type Blocker, createBlocker} from '../plan/blocker.ts';
 import {buildRecordPatch, createWriteStep} from '../plan/writes.ts';
-import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './types.ts';
+import {createBlockedRepair, type Fix, type RepairFacts, blockRepair} from './types.ts';
 
 const listRevisionResources = (facts: Facts, {record}: Revision): readonly ManifestObject[] =>
 	resolveManifestObjects(
@@ -47,15 +47,6 @@ const isSameResource = (value: Mapping, {apiVersion, kind, name, document}: Mani
 	);
 };
 
-const withKeepPolicy = (value: Mapping): Mapping => {
-	const metadata = asMapping(value['metadata']);
-	const annotations = asMapping(metadata['annotations']);
-	return {
-		...value,
-		metadata: {...metadata, annotations: {...annotations, [keepPolicyAnnotation.key]: keepPolicyAnnotation.value}},
-	};
-};
-
 const addKeepPolicy = (value: JsonValue, targets: readonly ManifestObject[]): JsonValue => {
 	if (!isMapping(value)) {
 		return value;
@@ -67,16 +58,17 @@ const addKeepPolicy = (value: JsonValue, targets: readonly ManifestObject[]): Js
 		return next.every((item, index) => item === items[index]) ? value : {...value, items: next};
 	}
 
-	return targets.some(object => isSameResource(value, object)) ? withKeepPolicy(value) : value;
+	const path = ['metadata', 'annotations', keepPolicyAnnotation.key];
+	return targets.some(object => isSameResource(value, object))
+		? replaceValue(value, path, keepPolicyAnnotation.value)
+		: value;
 };
-
-type ResourceSelection = {readonly objects: readonly ManifestObject[]; readonly blockers: readonly Blocker[]};
 
 const selectResources = (
 	resources: readonly ManifestObject[],
 	names: readonly string[],
 	last: Revision,
-): ResourceSelection => {
+): {readonly objects: readonly ManifestObject[]; readonly blockers: readonly Blocker[]} => {
 	const found = names.map(name => ({name, objects: resources.filter(object => matchesResourceName(object, name))}));
 	return {
 		objects: [...new Set(found.flatMap(({objects}) => objects))],
@@ -90,8 +82,7 @@ const selectResources = (
 					'name-one',
 					objects.length === 0
 						? `Revision ${last.revision} does not contain ${name}. ` +
-								'Use the form ' +
-								`${formatResourceAddress({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'NAMESPACE', name: 'NAME'})}.`
+								'Use the form Deployment.apps/NAMESPACE/NAME.'
 						: `${name} matches several resources: ${joinWithAnd(objects.map(({address}) => address))}.`,
 					name,
 				),
@@ -105,28 +96,23 @@ const planKeepPolicy = ({facts, choice}: RepairFacts, last: Revision) => {
 	const unprotected = objects.filter(({document}) => !isKeptOnUninstall(document.annotations));
 	const manifest = last.record.decoded?.release?.manifest ?? '';
 	const edited = editManifest(manifest, value => ({keep: true, value: addKeepPolicy(value, unprotected)}));
-	if (blockers.length > 0 || unprotected.length === 0) {
-		return createBlockedRepair(
-			...blockers,
-			...(blockers.length > 0
-				? []
-				: [
-						createBlocker(
-							'nothing-to-repair',
-							`Revision ${last.revision} already has the keep policy on ` +
-								`${joinWithAnd(objects.map(({address}) => address))}.`,
-						),
-					]),
+	if (blockers.length > 0) {
+		return createBlockedRepair(...blockers);
+	}
+
+	if (unprotected.length === 0) {
+		const addresses = joinWithAnd(objects.map(({address}) => address));
+		return blockRepair(
+			'nothing-to-repair',
+			`Revision ${last.revision} already has the keep policy on ${addresses}.`,
 		);
 	}
 
 	if (!edited.ok) {
-		return createBlockedRepair(
-			createBlocker(
-				'not-repairable',
-				`The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`,
-				last.record.object.name,
-			),
+		return blockRepair(
+			'not-repairable',
+			`The resource at line ${edited.line} of the manifest uses a YAML anchor or other syntax that cannot be edited safely.`,
+			last.record.object.name,
 		);
 	}
 
@@ -183,16 +169,14 @@ export const keepPolicyFix: Fix = {
 	plan(repair) {
 		const last = getLastRevision(repair.history);
 		if (last === null || !isDecodedRevision(last) || isMisplacedRecord(last)) {
-			return createBlockedRepair(
-				createBlocker(
-					'not-repairable',
-					'This release has no valid record that Helm could use for an uninstall.',
-				),
+			return blockRepair(
+				'not-repairable',
+				'This release has no valid record that Helm could use for an uninstall.',
 			);
 		}
 
 		return repair.choice.objects.length === 0
-			? createBlockedRepair(createBlocker('name-one', 'Specify the resources to keep with --object ADDRESS.'))
+			? blockRepair('name-one', 'Specify the resources to keep with --object ADDRESS.')
 			: planKeepPolicy(repair, last);
 	},
 };

@@ -46,20 +46,12 @@ export type RepairPlan = Plan & {readonly action: 'repair'};
  */
 export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 	const {facts, history, choice} = repair;
-	const {
-		from,
-		writes,
-		blockers,
-		notes,
-		check,
-		objects = [],
-		skippedRestarts = [],
-	} = fixesByCode[choice.fix].plan(repair);
+	const {writes, blockers, notes, check, skippedRestarts = [], ...fix} = fixesByCode[choice.fix].plan(repair);
+	const handlesFlux = repair.suspend === true && Boolean(facts.gitops?.flux) && writes.length > 0;
 	const isLocked = facts.lock !== null && facts.lock.verdict !== 'none';
 	const plan = buildWritePlan('repair', repair, {
-		from,
+		...fix,
 		discardsValues: choice.fix === 'drift',
-		objects,
 		warnings: skippedRestarts.map(({workload}) => `${workload} keeps the edited values until you restart it.`),
 		steps:
 			writes.length === 0
@@ -78,7 +70,7 @@ export const buildRepairPlan = (repair: RepairFacts): RepairPlan => {
 		notes: [
 			...buildClientDeadNotes(facts),
 			...notes,
-			...buildResumeNotes(facts.owners),
+			...buildResumeNotes(facts.owners, handlesFlux),
 			...buildClusterIdentityNotes(repair),
 		],
 	});

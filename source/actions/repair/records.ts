@@ -1,7 +1,7 @@
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {formatCount, formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
+import {formatCount, formatNumberRanges, joinWithAnd, compact} from '../../shared/format.ts';
 import {getMatchScore} from '../../triage/queries.ts';
 import {
 	deployedOffers,
@@ -23,7 +23,7 @@ import {
 } from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import {type Blocker, createBlocker} from '../plan/blocker.ts';
 import {findRevisionsToSupersede} from '../unlock/plan.ts';
 import {
 	buildRecordDeletion,
@@ -32,10 +32,9 @@ import {
 	createWriteStep,
 	diffRecordField,
 	labelPathPrefix,
+	createSupersedeStep,
 } from '../plan/writes.ts';
-import {createBlockedRepair, createBlocker, type Fix} from './types.ts';
-
-const getStoredDescription = ({record}: Revision): string | null => record.decoded?.release?.description ?? null;
+import {type Fix, blockRepair} from './types.ts';
 
 /** Blocks the repair if the live resources fully match a different deployed revision. */
 const checkLiveRevision = (facts: Facts, kept: Revision): readonly Blocker[] => {
@@ -62,47 +61,41 @@ export const multipleDeployedFix: Fix = {
 	plan({facts, choice}) {
 		const deployedRecords = listDeployedRecords(facts);
 		if (deployedRecords.length < 2) {
-			return createBlockedRepair(
-				createBlocker(
-					'nothing-to-repair',
-					deployedRecords.length === 0
-						? 'No revision is deployed.'
-						: `Only ${formatRepairRecordLabel(deployedRecords[0]!)} is deployed.`,
-				),
+			return blockRepair(
+				'nothing-to-repair',
+				deployedRecords.length === 0
+					? 'No revision is deployed.'
+					: `Only ${formatRepairRecordLabel(deployedRecords[0]!)} is deployed.`,
 			);
 		}
 
 		const kept = selectRevisionToKeep(facts, choice);
 		if (kept === null) {
-			return createBlockedRepair(
-				createBlocker(
-					'name-one',
-					choice.record === null
-						? 'None of the deployed revisions completed. Choose the one to keep with --record.'
-						: `--record ${choice.record} does not match a deployed revision.`,
-				),
+			return blockRepair(
+				'name-one',
+				choice.record === null
+					? 'None of the deployed revisions completed. Choose the one to keep with --record.'
+					: `--record ${choice.record} does not match a deployed revision.`,
 			);
 		}
 
-		const deployedPatch = buildStatusPatch(kept, 'deployed', getStoredDescription(kept));
+		const deployedPatch = buildStatusPatch(kept, 'deployed');
 		return {
 			from: kept.revision,
-			writes: [
-				...(deployedPatch.changes.length === 0
-					? []
-					: [
-							createWriteStep(deployedPatch, {
-								title: `mark ${formatRepairRecordLabel(kept)} deployed (payload and label)`,
-								effect: `Helm treats ${formatRepairRecordLabel(kept)} as the current revision; live resources do not change`,
-							}),
-						]),
-				...findRevisionsToSupersede(facts.history, kept).map(old =>
-					createWriteStep(buildStatusPatch(old, 'superseded', getStoredDescription(old)), {
-						title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`,
-						effect: `${formatRepairRecordLabel(kept)} becomes the only deployed revision; live resources do not change`,
+			writes: compact([
+				deployedPatch.changes.length > 0 &&
+					createWriteStep(deployedPatch, {
+						title: `mark ${formatRepairRecordLabel(kept)} deployed (payload and label)`,
+						effect: `Helm treats ${formatRepairRecordLabel(kept)} as the current revision; live resources do not change`,
 					}),
+				...findRevisionsToSupersede(facts.history, kept).map(old =>
+					createSupersedeStep(
+						old,
+						formatRepairRecordLabel(old),
+						`${formatRepairRecordLabel(kept)} becomes the only deployed revision; live resources do not change`,
+					),
 				),
-			],
+			]),
 			blockers: checkLiveRevision(facts, kept),
 			notes: deployedRecords.map(
 				revision => `${formatRepairRecordLabel(revision)}: ${describeLiveMatch(facts, revision)}.`,
@@ -165,19 +158,16 @@ export const labels: Fix = {
 				choice.record === String(revision.revision),
 		);
 		if (found.length === 0) {
-			return createBlockedRepair(
-				createBlocker(
-					'nothing-to-repair',
-					'Labels and payload already match in ' +
-						`${choice.record === null ? 'every record that Helm reads' : `records matching --record ${choice.record}`}. ` +
-						'For a moved or copied record, use --fix aside.',
-				),
+			return blockRepair(
+				'nothing-to-repair',
+				'Labels and payload already match in ' +
+					`${choice.record === null ? 'every record that Helm reads' : `records matching --record ${choice.record}`}. ` +
+					'For a moved or copied record, use --fix aside.',
 			);
 		}
 
-		const entry = found.length === 1 ? found[0]! : null;
 		return {
-			from: entry?.revision.revision ?? null,
+			from: found.length === 1 ? found[0]!.revision.revision : null,
 			writes: found.map(mismatched => buildLabelSyncStep(mismatched, choice)),
 			blockers: found.flatMap(mismatched => checkMismatchesResolved(mismatched, choice)),
 			notes: found.flatMap(mismatched => listMismatchEvidence(mismatched)),
@@ -190,24 +180,22 @@ export const pruneHistoryFix: Fix = {
 	offers: pruneOffers,
 	plan({facts, choice}) {
 		if (choice.limit === null) {
-			return createBlockedRepair(createBlocker('name-one', 'Specify how many revisions to keep with --keep N.'));
+			return blockRepair('name-one', 'Specify how many revisions to keep with --keep N.');
 		}
 
 		const prunable = findPrunableRevisions(facts, choice.limit);
 		const overLimit = new Set(getRevisionsVisibleToHelm(facts.history).slice(choice.limit));
 		const protectedRevisions = findProtectedRevisions(facts).filter(({revision}) => overLimit.has(revision));
 		return prunable.length === 0
-			? createBlockedRepair(
-					createBlocker(
-						'nothing-to-repair',
-						'The release has ' +
-							`${formatCount(getRevisionsVisibleToHelm(facts.history).length, 'revision')}, and none ` +
-							`can be pruned with a limit of ${choice.limit}.` +
-							(protectedRevisions.length === 0
-								? ''
-								: ' Always kept: ' +
-									`${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`),
-					),
+			? blockRepair(
+					'nothing-to-repair',
+					'The release has ' +
+						`${formatCount(getRevisionsVisibleToHelm(facts.history).length, 'revision')}, and none ` +
+						`can be pruned with a limit of ${choice.limit}.` +
+						(protectedRevisions.length === 0
+							? ''
+							: ' Always kept: ' +
+								`${protectedRevisions.map(({revision, why}) => `revision ${revision.revision} (${why})`).join(', ')}.`),
 				)
 			: {
 					from: facts.history.helmView.last,

@@ -11,9 +11,9 @@ import {
 	type UnusableRecord,
 } from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import {type Blocker, createBlocker} from '../plan/blocker.ts';
 import {buildRecordDeletion, createWriteStep} from '../plan/writes.ts';
-import {createBlockedRepair, createBlocker, type Fix, type RepairFacts} from './types.ts';
+import {createBlockedRepair, type Fix, type RepairFacts} from './types.ts';
 
 const hasUniqueNumber = ({revisions}: History, {revision}: Revision): boolean =>
 	revisions.filter(other => other.revision === revision).length === 1;

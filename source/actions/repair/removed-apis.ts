@@ -8,8 +8,8 @@ import {getRemovedApisForRevision} from '../../release/history/rollback-target.t
 import type {History, ReleaseRecord, Revision} from '../../release/history/types.ts';
 import {rewriteRecord} from '../../release/record/encode.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
-import {getOwnField, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {formatNumberRanges, joinWithAnd, compact} from '../../shared/format.ts';
+import {getOwnField, isMapping, type JsonValue, asList} from '../../shared/json.ts';
 import {
 	canMigrateInNewRevision,
 	createRepairSuggestion,
@@ -21,10 +21,9 @@ import {
 import {findUnreachedTarget} from '../../triage/revisions.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import {type Blocker, createBlocker} from '../plan/blocker.ts';
 import {
 	buildRecordPatch,
-	buildStatusPatch,
 	createRecordSizeBlocker,
 	createWriteStep,
 	diffRecordField,
@@ -32,25 +31,21 @@ import {
 	getPatchRecordName,
 	labelPathPrefix,
 	splitRecordChanges,
+	createSupersedeStep,
 } from '../plan/writes.ts';
-import {createBlockedRepair, createBlocker, type Fix, type PlannedRepair, type RepairFacts} from './types.ts';
+import {type Fix, type PlannedRepair, type RepairFacts, blockRepair} from './types.ts';
 
 /**
  * Returns the distinct revisions whose manifests Helm's next operation loads: the latest, the deployed one and the
  * target of an unfinished rollback.
  */
 const listRevisionsHelmLoads = (history: History): readonly Revision[] => {
-	const last = getLastRevision(history);
 	const target = findUnreachedTarget(history);
-	const found = [
-		last,
-		getDeployedRevision(history),
-		history.revisions.find(({revision}) => revision === target && target !== null) ?? null,
-	];
+	const unreached = history.revisions.find(({revision}) => revision === target && target !== null) ?? null;
+	const found = [getLastRevision(history), getDeployedRevision(history), unreached];
 	return [...new Set(found.filter(revision => revision !== null))];
 };
 
-/** The result of migrating the API versions in one record's manifest and hooks. */
 type MigratedRecord = {
 	readonly revision: Revision;
 	/** Empty if the cluster serves every stored API version. */
@@ -60,17 +55,11 @@ type MigratedRecord = {
 	readonly unsure: string | null;
 };
 
-/** Keeps malformed entries so that indexes match the stored JSON. */
-const parseStoredHooks = (json: string): readonly JsonValue[] => {
-	const release = JSON.parse(json) as JsonValue;
-	const hooks = getOwnField(release, 'hooks');
-	return isList(hooks) ? hooks : [];
-};
-
+/** Counts malformed entries too, so that indexes match the stored JSON. */
 const listHookManifests = (
 	json: string,
 ): ReadonlyArray<{readonly path: string; readonly text: string; readonly name: string}> =>
-	parseStoredHooks(json).flatMap((hook, index) =>
+	asList(getOwnField(JSON.parse(json) as JsonValue, 'hooks')).flatMap((hook, index) =>
 		isMapping(hook) && typeof hook['manifest'] === 'string'
 			? [
 					{
@@ -127,46 +116,34 @@ const findConversionBlockers = (migration: ApiMigration, recordLabel: string): r
 
 	const converted = describeAffectedFields(migration, true);
 	const lossyFields = describeAffectedFields(migration, false);
-	return [
-		...(lossyFields === ''
-			? []
-			: [
-					createBlocker(
-						'converted-by-hand',
-						`From ${apiVersion} to ${to}: ${lossyFields}. This cannot be converted automatically. ` +
-							'Upgrade to a chart that uses the new API version.',
-						resourceLabel,
-					),
-				]),
-		...(converted === ''
-			? []
-			: [
-					createBlocker(
-						'needs-conversion',
-						`From ${apiVersion} to ${to}: ${converted}. The fields will be converted to the ${to} schema. Review the diff.`,
-						resourceLabel,
-					),
-				]),
-	];
+	return compact([
+		lossyFields !== '' &&
+			createBlocker(
+				'converted-by-hand',
+				`From ${apiVersion} to ${to}: ${lossyFields}. This cannot be converted automatically. ` +
+					'Upgrade to a chart that uses the new API version.',
+				resourceLabel,
+			),
+		converted !== '' &&
+			createBlocker(
+				'needs-conversion',
+				`From ${apiVersion} to ${to}: ${converted}. The fields will be converted to the ${to} schema. Review the diff.`,
+				resourceLabel,
+			),
+	]);
 };
 
 /** Reports fields that need conversion, kinds without a replacement and YAML that cannot be edited safely. */
-const findMigrationBlockers = ({
-	revision,
-	moves: migrations,
-	unsure: uneditableLocation,
-}: MigratedRecord): readonly Blocker[] => [
-	...(uneditableLocation === null
-		? []
-		: [
-				createBlocker(
-					'not-repairable',
-					`The value at ${uneditableLocation} uses a YAML anchor or other syntax that cannot be edited safely.`,
-					revision.record.object.name,
-				),
-			]),
-	...migrations.flatMap(migration => findConversionBlockers(migration, formatRepairRecordLabel(revision))),
-];
+const findMigrationBlockers = ({revision, moves, unsure}: MigratedRecord): readonly Blocker[] =>
+	compact([
+		unsure !== null &&
+			createBlocker(
+				'not-repairable',
+				`The value at ${unsure} uses a YAML anchor or other syntax that cannot be edited safely.`,
+				revision.record.object.name,
+			),
+		...moves.flatMap(migration => findConversionBlockers(migration, formatRepairRecordLabel(revision))),
+	]);
 
 const buildMigrationNotes = ({revision, moves: migrations}: MigratedRecord): readonly string[] =>
 	migrations.map(migration => {
@@ -202,21 +179,16 @@ const planInPlaceMigration = (repair: RepairFacts): PlannedRepair => {
 			: selectRevisionsToMigrate(repair)
 					.map(revision => migrateRecordApis(revision, served))
 					.filter(record => record !== null)
-					.filter(
-						({moves: migrations, unsure: uneditableLocation}) =>
-							migrations.length > 0 || uneditableLocation !== null,
-					);
+					.filter(({moves, unsure}) => moves.length > 0 || unsure !== null);
 	if (mapped.length === 0) {
-		return createBlockedRepair(
-			createBlocker(
-				'nothing-to-repair',
-				'The cluster serves all API versions used in ' +
-					`${choice.record === null ? 'the latest and deployed revisions' : `record ${choice.record}`}.`,
-			),
+		return blockRepair(
+			'nothing-to-repair',
+			'The cluster serves all API versions used in ' +
+				`${choice.record === null ? 'the latest and deployed revisions' : `record ${choice.record}`}.`,
 		);
 	}
 
-	const writes = mapped.filter(({unsure: uneditableLocation}) => uneditableLocation === null);
+	const writes = mapped.filter(({unsure}) => unsure === null);
 	return {
 		from: mapped.length === 1 ? mapped[0]!.revision.revision : null,
 		writes: writes.map(record => buildMigrationStep(record)),
@@ -286,13 +258,11 @@ export const buildRevisionRecord = (
 	};
 };
 
-/** Uses the same prefix as helm-mapkubeapis so that the revision is recognized as an API migration. */
-const formatMigrationDescription = (source: Revision): string =>
-	`Kubernetes deprecated API upgrade by helm-triage, of revision ${source.revision}`;
-
 /** The patch lists only the differences from the source revision. */
 const buildNewRevisionPatch = ({revision: source, changes}: MigratedRecord, newRevision: number): RecordPatch => {
 	const {object, decoded} = source.record;
+	// The prefix is that of helm-mapkubeapis, so that the revision is recognized as an API migration.
+	const description = `Kubernetes deprecated API upgrade by helm-triage, of revision ${source.revision}`;
 	return {
 		subject: 'record',
 		object: formatRecordAddress({
@@ -303,11 +273,7 @@ const buildNewRevisionPatch = ({revision: source, changes}: MigratedRecord, newR
 		changes: [
 			...diffRecordField('version', source.revision, newRevision),
 			...diffRecordField('info.status', decoded?.release?.status ?? null, 'deployed'),
-			...diffRecordField(
-				'info.description',
-				decoded?.release?.description ?? null,
-				formatMigrationDescription(source),
-			),
+			...diffRecordField('info.description', decoded?.release?.description ?? null, description),
 			...changes,
 			...diffRecordField(`${labelPathPrefix}status`, object.labels['status'] ?? null, 'deployed'),
 			...diffRecordField(`${labelPathPrefix}version`, object.labels['version'] ?? null, String(newRevision)),
@@ -327,18 +293,6 @@ const checkRevisionNumberFree = ({history}: RepairFacts, {object}: RecordPatch):
 			),
 		);
 
-/** Estimates the record's size using a placeholder timestamp. */
-const checkNewRecordSize = ({revision}: MigratedRecord, patch: RecordPatch): readonly Blocker[] => {
-	const result = buildRevisionRecord(revision.record, patch, 0);
-	return result.ok ? [] : [createRecordSizeBlocker(getPatchRecordName(patch), result.bytes)];
-};
-
-const buildSupersedeStep = (old: Revision, newRevision: number): PlanStep =>
-	createWriteStep(buildStatusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null), {
-		title: `mark ${formatRepairRecordLabel(old)} superseded (payload and label)`,
-		effect: `revision ${newRevision} becomes the only deployed revision; live resources do not change`,
-	});
-
 /**
  * Creates a migrated copy of the deployed revision, then marks the original superseded. This order ensures that a
  * deployed revision always exists.
@@ -348,27 +302,25 @@ const planNewRevisionMigration = (repair: RepairFacts): PlannedRepair => {
 	const source = getDeployedRevision(history);
 	const last = getLastRevision(history)?.revision ?? null;
 	if (source === null || last === null || served === null) {
-		return createBlockedRepair(
-			createBlocker(
-				'not-repairable',
-				'There is no deployed revision to copy. Use --in-place to migrate the existing records.',
-			),
+		return blockRepair(
+			'not-repairable',
+			'There is no deployed revision to copy. Use --in-place to migrate the existing records.',
 		);
 	}
 
 	const mapped = migrateRecordApis(source, served);
 	if (mapped === null || (mapped.moves.length === 0 && mapped.unsure === null)) {
-		return createBlockedRepair(
-			createBlocker(
-				'nothing-to-repair',
-				`The cluster serves all API versions used in deployed revision ${source.revision}. ` +
-					'To migrate another revision, use --in-place --record REVISION.',
-			),
+		return blockRepair(
+			'nothing-to-repair',
+			`The cluster serves all API versions used in deployed revision ${source.revision}. ` +
+				'To migrate another revision, use --in-place --record REVISION.',
 		);
 	}
 
 	const newRevision = last + 1;
 	const patch = buildNewRevisionPatch(mapped, newRevision);
+	const supersedeEffect = `revision ${newRevision} becomes the only deployed revision; live resources do not change`;
+	const estimate = buildRevisionRecord(source.record, patch, 0);
 	return {
 		from: source.revision,
 		writes:
@@ -380,13 +332,15 @@ const planNewRevisionMigration = (repair: RepairFacts): PlannedRepair => {
 							precondition: 'the revision number is unused; otherwise the API server rejects the write',
 							reverse: 'helm-triage undo deletes it unless the release has changed since',
 						}),
-						...listDeployedRecords(facts).map(old => buildSupersedeStep(old, newRevision)),
+						...listDeployedRecords(facts).map(old =>
+							createSupersedeStep(old, formatRepairRecordLabel(old), supersedeEffect),
+						),
 					]
 				: [],
 		blockers: [
 			...checkRevisionNumberFree(repair, patch),
 			...findMigrationBlockers(mapped),
-			...checkNewRecordSize(mapped, patch),
+			...(estimate.ok ? [] : [createRecordSizeBlocker(getPatchRecordName(patch), estimate.bytes)]),
 		],
 		notes: buildMigrationNotes(mapped),
 		check: `check that only revision ${newRevision} is deployed`,
@@ -435,11 +389,9 @@ export const removedApisFix: Fix = {
 	},
 	plan(repair) {
 		if (repair.served === null) {
-			return createBlockedRepair(
-				createBlocker(
-					'discovery-failed',
-					'API discovery failed, so the stored API versions cannot be checked.',
-				),
+			return blockRepair(
+				'discovery-failed',
+				'API discovery failed, so the stored API versions cannot be checked.',
 			);
 		}
 

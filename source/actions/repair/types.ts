@@ -4,15 +4,16 @@ import type {JsonValue} from '../../shared/json.ts';
 import type {RepairOptions, RepairSuggestion} from '../../triage/repairs.ts';
 import type {Facts} from '../../triage/types.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
-import type {Blocker, BlockerCode} from '../plan/blocker.ts';
+import {type Blocker, type BlockerCode, createBlocker} from '../plan/blocker.ts';
 import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts';
 import type {WritePlanContext} from '../plan/writes.ts';
 
-/** The inputs to a repair plan. */
 export type RepairFacts = WritePlanContext & {
 	/** The facts collected for diagnosis, including live resources. */
 	readonly facts: Facts;
 	readonly choice: RepairOptions;
+	/** Whether the HelmRelease is suspended during the writes. */
+	readonly suspend?: boolean;
 	/** Namespaces in which the original of a copied record was found. Null if not checked. */
 	readonly originals: readonly string[] | null;
 	/** API discovery results. Null if not loaded, since only API migration needs them. */
@@ -44,19 +45,11 @@ export type PlannedRepair = Partial<Pick<Plan, 'objects' | 'skippedRestarts'>> &
 	readonly check: string;
 };
 
-/** One kind of repair. */
 export type Fix = {
 	/** Returns this fix's suggestions for a release. Empty if it does not apply. */
 	readonly offers: (facts: Facts) => readonly RepairSuggestion[];
 	readonly plan: (facts: RepairFacts) => PlannedRepair;
 };
-
-/** A null `object` means that the blocker applies to the whole release. */
-export const createBlocker = (code: BlockerCode, message: string, object: string | null = null): Blocker => ({
-	code,
-	message,
-	object,
-});
 
 export const createBlockedRepair = (...blockers: readonly Blocker[]): PlannedRepair => ({
 	from: null,
@@ -65,3 +58,6 @@ export const createBlockedRepair = (...blockers: readonly Blocker[]): PlannedRep
 	notes: [],
 	check: 'check that the release records are unchanged',
 });
+
+export const blockRepair = (code: BlockerCode, message: string, object?: string): PlannedRepair =>
+	createBlockedRepair(createBlocker(code, message, object));

@@ -4,6 +4,7 @@ import {defineBooleanFlag, defineValueFlag, parseRevision} from '../../shared/fl
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
+import {quoteTriageCommand} from '../plan/commands.ts';
 import {toggleForceConflicts, toggleRecreate, toggleSuspend} from '../toggles.ts';
 import {findRollbackRevision} from '../execute/concurrent-writes.ts';
 import {
@@ -61,12 +62,11 @@ export const formatRollbackFailureHint = ({plan, backup, after}: RollbackOutcome
 		unstarted
 			? 'Helm did not create a revision.'
 			: 'Some resources may have changed: Helm keeps patching the others when one is rejected.',
-		`Run \`helm-triage triage ${namespace === null ? '' : `${namespace}/`}${name}\` for next steps.`,
+		`Run ${quoteTriageCommand(plan, `triage ${namespace === null ? '' : `${namespace}/`}${name}`)} for next steps.`,
 		...(backup === null ? [] : [`The previous release records are backed up in ${backup}.`]),
 	].join(' ');
 };
 
-/** Evaluates a rollback by the revision that it created. */
 const rollbackEvaluator: HelmResultEvaluator<RollbackPlan> = {
 	findRevision: ({plan}, after) => findRollbackRevision(plan, after),
 	hasSucceeded: didRollbackSucceed,
@@ -76,19 +76,17 @@ const rollbackEvaluator: HelmResultEvaluator<RollbackPlan> = {
 	wasDone: ({plan: {to}}) => `The rollback to revision ${to} completed`,
 };
 
-type RollbackExecution = {readonly plan: RollbackPlan};
-
 /**
  * Runs a confirmed rollback. To detect a stale plan, it first plans again with the same request and
  * acknowledgements.
  */
-export async function* executeRollback(
+export function executeRollback(
 	session: Session,
-	{plan}: RollbackExecution,
+	{plan}: {readonly plan: RollbackPlan},
 	signal: AbortSignal,
 ): AsyncTask<RollbackOutcome> {
 	const replan: Replan = (current, target) => planRollback(current, {...plan.resolvedRequest, ...target}, signal);
-	return yield* executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
+	return executeHelm(session, {plan, replan, evaluator: rollbackEvaluator}, signal);
 }
 
 export type RollbackRequest = RollbackOptions & {readonly kind: 'rollback'};

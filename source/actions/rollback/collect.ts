@@ -46,7 +46,6 @@ const withForcedConflicts = (facts: ApplyFacts): ApplyFacts => ({
 	},
 });
 
-/** Like `planRollback`, for facts that were collected through `session`. */
 async function* planRollbackFromFacts(
 	session: CachedSession,
 	{history, serverTime, facts: triageFacts}: ReleaseFacts,
@@ -90,7 +89,7 @@ async function* planRollbackFromFacts(
 			: null;
 	const plan = forced !== null && takesOnlyFluxFields(forced) ? forced : unforced;
 	return finishPlanning(
-		plan && (await addFluxSteps(session, {plan, context: base.value, facts: triageFacts, suspend}, signal)),
+		plan && (await addFluxSteps(session, plan, {facts: triageFacts, suspend, acknowledge}, signal)),
 		signal,
 	);
 }

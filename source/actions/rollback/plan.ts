@@ -1,24 +1,14 @@
 import {getPolicyFlags} from '../../config/policy.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
-import {predictPrunedRecords} from '../../release/history/revisions.ts';
-import {predictApplyConsequences} from '../apply/consequences.ts';
-import {
-	buildApplyNotes,
-	describeRollbackEffect,
-	describeSkippedDryRuns,
-	listPlannedHookLabels,
-	type SideEffectCounts,
-} from '../apply/notes.ts';
-import {compareRollbackManifests, planRollbackResources} from '../apply/objects.ts';
-import {planRollbackPods} from '../apply/pods.ts';
+import {compact} from '../../shared/format.ts';
+import {buildApplyNotes, describeSkippedDryRuns} from '../apply/notes.ts';
+import {predictApply} from '../apply/plan.ts';
 import {planRecreationSteps} from '../apply/recreate.ts';
-import {toPlanBlocker} from '../plan/blocker.ts';
 import {buildBasePlan, buildClientDeadNotes, buildHelmSteps, formatTruncatedList} from '../plan/build.ts';
-import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
-import type {PlannedImage, PlannedObject, PlanStep, RollbackPlan} from '../plan/types.ts';
-import {findImageUsage, findStoredRevision, getApplyMethod, type ApplyFacts} from '../preflight/apply-facts.ts';
-import {findRollbackBlockers} from './preflight.ts';
+import type {PlannedImage, PlannedObject, RollbackPlan} from '../plan/types.ts';
+import {findStoredRevision, getApplyMethod, type ApplyFacts} from '../preflight/apply-facts.ts';
+import {rollbackChecks} from './preflight.ts';
 
 const formatChart = ({history}: ApplyFacts, revision: number | null): string => {
 	const chart = findStoredRevision(history, revision)?.record.decoded?.release?.chart;
@@ -51,132 +41,83 @@ const describeOfflineLimits = (live: ApplyFacts['live']): string =>
 		: 'Not checked without a cluster connection or live resources: ' +
 			'removed APIs, resource ownership, field conflicts, immutable fields and helm.sh/resource-policy.';
 
-type RollbackPreview = {
-	readonly changes: ManifestChanges;
-	readonly objects: readonly PlannedObject[];
-	readonly images: readonly PlannedImage[];
-};
-
 /** Returns informational notes, which never block the plan. */
-const buildRollbackNotes = (facts: ApplyFacts, {changes, objects, images}: RollbackPreview): readonly string[] => {
+const buildRollbackNotes = (
+	facts: ApplyFacts,
+	changes: ManifestChanges,
+	objects: readonly PlannedObject[],
+	images: readonly PlannedImage[],
+): readonly string[] => {
 	const {history, lock, served, live, to} = facts;
 	const skipped = history.revisions.filter(({record}) => record.decoded !== null && !record.decoded.ok);
 	const deployed = history.anomalies.find(({code}) => code === 'several-deployed');
 	const last = findStoredRevision(history, history.helmView.last);
 	const generated = facts.target.filter(({name, generateName}) => name === null && generateName !== null);
 	const {recommendation} = facts;
-	return [
-		...(recommendation === null
-			? []
-			: [
-					`Revision ${to} was chosen: ${recommendation.why}.${
-						recommendation.passedOver.length === 0
-							? ''
-							: ` Skipped: ${recommendation.passedOver
-									.slice(0, 5)
-									.map(({revision, why}) => `revision ${revision} (${why})`)
-									.join(', ')}${recommendation.passedOver.length > 5 ? ' and older ones' : ''}.`
-					}`,
-				]),
+	return compact([
+		recommendation !== null &&
+			`Revision ${to} was chosen: ${recommendation.why}.${
+				recommendation.passedOver.length === 0
+					? ''
+					: ` Skipped: ${recommendation.passedOver
+							.slice(0, 5)
+							.map(({revision, why}) => `revision ${revision} (${why})`)
+							.join(', ')}${recommendation.passedOver.length > 5 ? ' and older ones' : ''}.`
+			}`,
 		...buildClientDeadNotes(facts),
-		...(lock !== null && lock.revision === history.helmView.last
-			? [`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`]
-			: []),
-		...(deployed === undefined
-			? []
-			: [
-					`Revisions ${deployed.revisions.join(' and ')} are both marked deployed; Helm marks all of them superseded.`,
-				]),
-		...(last?.status === 'uninstalled'
-			? [`Revision ${last.revision} was uninstalled, so all resources of revision ${to} will be recreated.`]
-			: []),
-		...(skipped.length === 0
-			? []
-			: [
-					'Helm skips ' +
-						`${skipped.length === 1 ? 'a release record' : `${skipped.length} release records`} that ` +
-						`it cannot read: ${formatTruncatedList(skipped.map(({record}) => record.object.name))}.`,
-				]),
-		...(generated.length === 0
-			? []
-			: [
-					`${generated.length === 1 ? 'One resource uses' : `${generated.length} resources use`} ` +
-						'generateName and will be created again on every rollback.',
-				]),
-		...(changes.same.length + changes.changed.length === 0 ? [] : [describeApplyMethod(facts)]),
+		lock !== null &&
+			lock.revision === history.helmView.last &&
+			`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`,
+		deployed !== undefined &&
+			`Revisions ${deployed.revisions.join(' and ')} are both marked deployed; Helm marks all of them superseded.`,
+		last?.status === 'uninstalled' &&
+			`Revision ${last.revision} was uninstalled, so all resources of revision ${to} will be recreated.`,
+		skipped.length > 0 &&
+			'Helm skips ' +
+				`${skipped.length === 1 ? 'a release record' : `${skipped.length} release records`} that ` +
+				`it cannot read: ${formatTruncatedList(skipped.map(({record}) => record.object.name))}.`,
+		generated.length > 0 &&
+			`${generated.length === 1 ? 'One resource uses' : `${generated.length} resources use`} ` +
+				'generateName and will be created again on every rollback.',
+		changes.same.length + changes.changed.length > 0 && describeApplyMethod(facts),
 		...buildApplyNotes(facts, objects, images),
-		...(served.known ? [] : [describeOfflineLimits(live)]),
-	];
+		!served.known && describeOfflineLimits(live),
+	]);
 };
 
-/** The Helm command is part of the plan digest, so it must depend only on the facts. */
-const buildRollbackSteps = (
-	facts: ApplyFacts,
-	objects: readonly PlannedObject[],
-	sideEffects: SideEffectCounts,
-	podSteps: readonly PlanStep[],
-): readonly PlanStep[] => {
-	const {history, to} = facts;
-	const next = (history.helmView.last ?? 0) + 1;
-	return buildHelmSteps(
-		facts,
-		{
-			title: `roll back to revision ${to}`,
-			buildCommand: target => buildHelmRollbackCommand({...target, to}),
-			effect: `Helm creates revision ${next}, ${describeRollbackEffect(objects, sideEffects)}`,
-			reverse: 'none; run another upgrade or rollback instead',
-		},
-		`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`,
-		podSteps,
-	);
-};
-
-/** Combines the facts with the per-resource predictions from `planRollbackResources`. */
 export function assembleRollbackPlan(
 	facts: ApplyFacts,
 	changes: ManifestChanges,
 	objects: readonly PlannedObject[],
 ): RollbackPlan {
-	const {release, history, to, policy} = facts;
-	const images = findImageUsage(
-		facts.target.map(({value}) => value),
-		facts.running,
+	const {history, to, policy} = facts;
+	const {pods, shared, effect} = predictApply(facts, changes, objects);
+	// A rollback that replaces a stuck pod is useful even if the manifest is the same.
+	const blockers = rollbackChecks
+		.flatMap(check => check(facts, changes, objects))
+		.filter(({code}) => code !== 'same-manifest' || pods.steps.length === 0);
+	const next = (history.helmView.last ?? 0) + 1;
+	const steps = buildHelmSteps(
+		facts,
+		{
+			title: `roll back to revision ${to}`,
+			// The command is part of the plan digest, so it must depend only on the facts.
+			buildCommand: target => buildHelmRollbackCommand({...target, to}),
+			effect: `Helm creates revision ${next}, ${effect}`,
+			reverse: 'none; run another upgrade or rollback instead',
+		},
+		`check that revision ${next} is the latest, deployed, and a rollback to revision ${to}`,
+		pods.steps,
 	);
-	const pods = planRollbackPods(facts, objects);
-	const blockers = [
-		// A rollback that replaces a stuck pod is useful even if the manifest is the same.
-		...findRollbackBlockers(facts, changes, objects).filter(
-			({code}) => code !== 'same-manifest' || pods.steps.length === 0,
-		),
-		...pods.blockers.map(blocker => toPlanBlocker(blocker, facts.acknowledge)),
-	];
-	const hooks = listPlannedHookLabels(facts);
-	const prunes = predictPrunedRecords(history, policy.historyMax.value);
-	const steps = buildRollbackSteps(facts, objects, {hooks: hooks.length, prunes: prunes.length}, pods.steps).flatMap(
-		step => (step.id === 'run' ? [...planRecreationSteps(facts, objects), step] : [step]),
-	);
-	const consequences = predictApplyConsequences(facts, changes, objects);
-	const basePlan = buildBasePlan('rollback', release, facts, {reasons: blockers, steps, objects, consequences});
-	return {
-		...basePlan,
-		skippedDryRuns: describeSkippedDryRuns(facts),
-		warnings: [...pods.warnings, ...toConsequenceWarnings(consequences)],
-		rollouts: pods.rollouts,
-		skippedRestarts: pods.skippedRestarts,
-		resolvedRequest: {...facts.request, to, flags: getPolicyFlags(policy)},
-		chart: {from: formatChart(facts, history.helmView.last), to: formatChart(facts, to)},
-		from: history.helmView.last,
-		to,
-		hooks,
-		prunes,
-		method: getApplyMethod(facts),
-		images,
-		policy,
-		notes: [...buildRollbackNotes(facts, {changes, objects, images}), ...toConsequenceNotes(consequences)],
-	};
+	const plan = buildBasePlan('rollback', facts, {
+		...shared,
+		objects,
+		blockers: [...blockers, ...pods.blockers],
+		steps: steps.flatMap(step => (step.id === 'run' ? [...planRecreationSteps(facts, objects), step] : [step])),
+		warnings: pods.warnings,
+		chart: {from: formatChart(facts, shared.from), to: formatChart(facts, to)},
+		notes: buildRollbackNotes(facts, changes, objects, shared.images),
+	});
+	const resolvedRequest = {...facts.request, to, flags: getPolicyFlags(policy)};
+	return {...plan, to, policy, resolvedRequest, skippedDryRuns: describeSkippedDryRuns(facts)};
 }
-
-export const buildRollbackPlan = (facts: ApplyFacts): RollbackPlan => {
-	const changes = compareRollbackManifests(facts);
-	return assembleRollbackPlan(facts, changes, planRollbackResources(facts, changes));
-};

@@ -1,9 +1,6 @@
-import type {ManifestChanges} from '../../manifest/objects.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
 import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../apply/preflight.ts';
-import {toPlanBlocker} from '../plan/blocker.ts';
 import {listHooksForEvents} from '../plan/hooks.ts';
-import type {PlanBlocker, PlannedObject} from '../plan/types.ts';
 import {findStoredRevision, isSequencedRollback, type ApplyCheck, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {
 	checkActiveLock,
@@ -15,7 +12,7 @@ import {
 } from '../preflight/environment.ts';
 import {checkRollbackNamespace} from '../preflight/flux.ts';
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
-import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
+import {type ManifestGroup, checkManifests} from '../preflight/manifest.ts';
 import {
 	checkLatestRecordDecodable,
 	checkMisplacedRecords,
@@ -46,13 +43,10 @@ const listRollbackManifests = (facts: ApplyFacts): readonly ManifestGroup[] => {
 
 /**
  * Helm 3 and 4 write `pending-rollback` first and leave that status if the latest manifest, the target manifest or a
- * hook uses a kind that is not served (verified with a cold discovery cache).
+ * hook is invalid or uses a kind that is not served (verified with a cold discovery cache).
  */
-const checkRollbackKinds: ApplyCheck = facts =>
-	checkKindsServed(facts, listRollbackManifests(facts), `A removed API would ${describeFailureEffect(facts)}`);
-
-/** An invalid document in either manifest or in a hook also leaves the release locked. */
-const checkRollbackManifests: ApplyCheck = facts => checkManifestSyntax(listRollbackManifests(facts));
+const checkRollbackManifests: ApplyCheck = facts =>
+	checkManifests(facts, listRollbackManifests(facts), `A removed API would ${describeFailureEffect(facts)}`);
 
 const checkFailedRollbackHooks: ApplyCheck = ({history, to, policy}) => {
 	const last = findStoredRevision(history, history.helmView.last);
@@ -66,7 +60,7 @@ const checkFailedRollbackHooks: ApplyCheck = ({history, to, policy}) => {
 };
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
-const rollbackChecks: readonly ApplyCheck[] = [
+export const rollbackChecks: readonly ApplyCheck[] = [
 	checkRollbackArguments,
 	checkRollbackTarget,
 	checkLatestRecordDecodable,
@@ -76,7 +70,6 @@ const rollbackChecks: readonly ApplyCheck[] = [
 	checkActiveLock,
 	checkUninstallInProgress,
 	checkManagedByOtherTool,
-	checkRollbackKinds,
 	checkRollbackManifests,
 	...resourceChecks,
 	checkOwnershipTakeover,
@@ -90,13 +83,3 @@ const rollbackChecks: readonly ApplyCheck[] = [
 	checkApiVersionDeletionBug,
 	checkHelmSupported,
 ];
-
-/** Runs all rollback preflight checks and marks the blockers that were acknowledged. */
-export const findRollbackBlockers = (
-	facts: ApplyFacts,
-	changes: ManifestChanges,
-	objects: readonly PlannedObject[],
-): readonly PlanBlocker[] =>
-	rollbackChecks
-		.flatMap(check => check(facts, changes, objects))
-		.map(blocker => toPlanBlocker(blocker, facts.acknowledge));

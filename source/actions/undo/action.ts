@@ -11,6 +11,7 @@ import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Action} from '../action.ts';
 import type {Replan} from '../execute/verify.ts';
+import {keepLast} from '../plan/context.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
 import type {WriteSource} from '../execute/write.ts';
 import {planWrites} from '../writes/collect.ts';
@@ -81,10 +82,8 @@ const readUndoTargets = async (
 		...saved,
 		...namespaces.map(name => ({apiVersion: 'v1', kind: 'Namespace', namespace: null, name})),
 	];
-	const targets = Array.from(new Map(names.map(name => [formatResourceAddress(name), name])), ([address, name]) => ({
-		...name,
-		address,
-	}));
+	const addressed = names.map(name => ({...name, address: formatResourceAddress(name)}));
+	const targets = keepLast(addressed, ({address}) => address);
 	return cluster === null || targets.length === 0
 		? new Map()
 		: readResourcesByAddress(targets, cluster, redactor, signal);
@@ -150,13 +149,10 @@ const createBackupWriteSource = ({records}: Backup): WriteSource => {
 				return saved;
 			}
 
-			const {
-				payload,
-				object: {labels},
-			} = saved.value;
+			const {payload, object: stored} = saved.value;
 			return payload === null
 				? fail('input-unreadable', `Release record ${object} in the backup has no payload.`)
-				: ok({payload, labels});
+				: ok({payload, labels: stored.labels});
 		},
 		saved: ({object}) => find(object),
 	};
@@ -205,8 +201,7 @@ export const undo: Action<UndoRequest, UndoPlan> = {
 				? null
 				: {kind: 'undo', backup, ...(flags.given('object') && {objects: flags.list('object')})},
 		),
-	plan: (session, {backup, objects, acknowledge}, signal) =>
-		planUndo(session, {id: backup, objects, acknowledge}, signal),
+	plan: (session, input, signal) => planUndo(session, {...input, id: input.backup}, signal),
 	execute: (session, {backup, objects, plan}, signal) => executeUndo(session, {id: backup, objects, plan}, signal),
 	describe: (_, {name}) => ({
 		label: 'restore',

@@ -1,13 +1,12 @@
 import pLimit from 'p-limit';
 import {buildAuditEntries, matchesCluster} from '../../audit/entries.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
-import {isRecordFile, parseBackup, type SavedPlan} from '../../session/backups.ts';
+import {isRecordFile, parseBackup} from '../../session/backups.ts';
 import type {Session} from '../../session/types.ts';
 import {ok, type Result} from '../../shared/result.ts';
 import {isBackupOfRelease, type LocalBackup} from '../plan/saved-plan.ts';
 
-/** `plan` is null if the backup is unreadable. `records` is the number of release records in it. */
-export type BackupSummary = {readonly id: string; readonly plan: SavedPlan | null; readonly records: number};
+export type BackupSummary = Omit<LocalBackup, 'act'>;
 
 const maxConcurrentBackupReads = 8;
 
@@ -34,8 +33,7 @@ export const listBackupSummaries = async ({
 	};
 
 	const limit = pLimit(maxConcurrentBackupReads);
-	const summaries = await Promise.all(ids.value.map(async id => limit(summarize, id)));
-	return ok(summaries);
+	return ok(await Promise.all(ids.value.map(async id => limit(summarize, id))));
 };
 
 /**

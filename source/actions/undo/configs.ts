@@ -4,19 +4,20 @@ import {getRawManagedFields, isTerminating} from '../../kubernetes/fields.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {createFieldChange} from '../../shared/diff/change.ts';
-import {joinWithAnd} from '../../shared/format.ts';
+import {joinWithAnd, compact} from '../../shared/format.ts';
 import {asMapping, getChildMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
+import {createPlannedResource, toPlannedField} from '../plan/build.ts';
 import type {PlannedField, PlannedObject} from '../plan/types.ts';
 import {
 	buildFieldChange,
 	buildResourcePatch,
 	createOwnershipStep,
 	createWriteStep,
-	pinResource,
 	toNewResource,
+	toWriteTarget,
 } from '../plan/writes.ts';
-import {createUnreadReversal, type WriteReversal} from './writes.ts';
+import {createUnreadReversal, type WriteReversal, blockReversal} from './writes.ts';
 
 export type ConfigReversal = WriteReversal & {readonly object?: PlannedObject};
 
@@ -26,13 +27,12 @@ function listChangedFields(saved: Mapping, live: Mapping): readonly PlannedField
 	return ['data', 'binaryData'].flatMap(field =>
 		Object.entries(getChildMapping(saved, field))
 			.filter(([key]) => before.get(key) !== now.get(key))
-			.map(([key, wanted]) => ({
-				...createFieldChange([field, key], getChildMapping(live, field)[key] ?? null, wanted),
-				outcome: 'restored' as const,
-				reason: 'restored from the backup',
-				owner: null,
-				taken: false,
-			})),
+			.map(([key, wanted]) =>
+				toPlannedField(
+					createFieldChange([field, key], getChildMapping(live, field)[key] ?? null, wanted),
+					'restored from the backup',
+				),
+			),
 	);
 }
 
@@ -61,16 +61,16 @@ export function planConfigUndo(
 	const live = current.value === null ? null : asMapping(current.value);
 	const fields = live === null ? [] : listChangedFields(saved, live);
 	if (live !== null && fields.length === 0) {
-		return {relation: 'as-before', step: null, stop: null};
+		return {relation: 'as-before'};
 	}
 
 	const obstacle = findObstacle(live, isNamespaceGone);
 	if (obstacle !== null) {
-		return {relation: 'other', step: null, stop: {code: 'refused', message: obstacle, object: address}};
+		return blockReversal(address, obstacle, 'refused');
 	}
 
 	const name = getLiveObjectName(saved);
-	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
+	const target = toWriteTarget(name, live);
 	const hiddenChanges = fields.map(({path, after}) => buildFieldChange(live, path as readonly string[], after)!);
 	const patch: ObjectPatch = {
 		...buildResourcePatch(target, []),
@@ -81,31 +81,28 @@ export function planConfigUndo(
 		fields.map(({path}) => path[1] as string),
 		5,
 	);
+	const step = createWriteStep(patch, {
+		title: live === null ? `recreate ${address}` : `restore ${keys} in ${address}`,
+		effect:
+			live === null
+				? 'restores the data, labels and annotations from the backup, with a new UID and no owner'
+				: 'restores these keys from the backup; other keys do not change',
+		precondition: 'the resource is unchanged since planning; otherwise the API server rejects the write',
+		reverse: live === null ? 'delete the resource' : 'helm-triage undo restores the current values',
+	});
 	return {
 		relation: 'as-left',
-		stop: null,
-		followUp: managers.length === 0 ? [] : [createOwnershipStep(target, managers)],
-		step: createWriteStep(patch, {
-			title: live === null ? `recreate ${address}` : `restore ${keys} in ${address}`,
-			effect:
-				live === null
-					? 'restores the data, labels and annotations from the backup, with a new UID and no owner'
-					: 'restores these keys from the backup; other keys do not change',
-			precondition: 'the resource is unchanged since planning; otherwise the API server rejects the write',
-			reverse: live === null ? 'delete the resource' : 'helm-triage undo restores the current values',
-		}),
-		object: {
-			address,
-			apiVersion: name.apiVersion,
-			kind: name.kind,
-			change: live === null ? 'create' : 'patch',
-			why: 'restored from the backup',
-			fields,
-			refusal: null,
-			owner: null,
-			uid: live === null ? null : target.uid,
-			live,
-			wanted: toNewResource(saved),
-		},
+		steps: compact([step, managers.length > 0 && createOwnershipStep(target, managers)]),
+		object: createPlannedResource(
+			{...name, address},
+			{
+				change: live === null ? 'create' : 'patch',
+				why: 'restored from the backup',
+				fields,
+				uid: live === null ? null : target.uid,
+				live,
+				wanted: toNewResource(saved),
+			},
+		),
 	};
 }

@@ -1,22 +1,21 @@
 import {getNamespace, isTerminating} from '../../kubernetes/fields.ts';
-import {isReversible, type Backup} from '../../session/backups.ts';
+import {isReversible} from '../../session/backups.ts';
+import {compact} from '../../shared/format.ts';
 import {asMapping, type JsonValue} from '../../shared/json.ts';
 import {notRequested, type MaybeKnown} from '../../shared/result.ts';
 import {createBackupStep, createCheckStep} from '../plan/build.ts';
+import {getKnownResource, isAbsent} from '../plan/context.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {buildWritePlan, getPatchRecordName, type WritePlanContext} from '../plan/writes.ts';
 import {planConfigUndo, type ConfigReversal} from './configs.ts';
-import {planRecordUndo, planResourceUndo, type WriteReversal} from './writes.ts';
+import {planRecordUndo, planResourceUndo, type WriteReversal, type RecordUndoFacts} from './writes.ts';
 
-/** The inputs to an undo plan. */
-export type UndoFacts = WritePlanContext & {
-	readonly backup: Backup;
-	/** The payload JSON of each backed-up record, keyed by name. Undecodable records are omitted. */
-	readonly bodies: ReadonlyMap<string, string>;
-	/** The current state of the changed resources and their namespaces, keyed by address. Null means that the resource does not exist. */
-	readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
-};
+export type UndoFacts = WritePlanContext &
+	RecordUndoFacts & {
+		/** The current state of the changed resources and their namespaces, keyed by address. Null means that the resource does not exist. */
+		readonly live: ReadonlyMap<string, MaybeKnown<JsonValue>>;
+	};
 
 export type UndoPlan = Plan & {readonly action: 'undo'};
 
@@ -33,7 +32,7 @@ const planWriteReversals = (facts: UndoFacts): readonly WriteReversal[] =>
 
 const isNamespaceGone = ({live}: UndoFacts, namespace: string | null): boolean => {
 	const found = live.get(`Namespace/${namespace}`);
-	return found?.known === true && (found.value === null || isTerminating(found.value));
+	return isAbsent(found) || isTerminating(getKnownResource(found));
 };
 
 const planConfigReversals = (facts: UndoFacts): readonly ConfigReversal[] =>
@@ -59,10 +58,6 @@ const checkNamespaceExists = (facts: UndoFacts, steps: readonly PlanStep[]): rea
 		: [];
 };
 
-/** Writes are undone in reverse order so that a deployed revision always exists. */
-const listReversalSteps = (writes: readonly WriteReversal[]): readonly PlanStep[] =>
-	writes.toReversed().flatMap(({step, followUp = []}) => (step === null ? [] : [step, ...followUp]));
-
 /** Compares cluster UIDs when available, because a server address can be reused by a different cluster. */
 const checkSameCluster = ({backup: {plan}, cluster}: UndoFacts): readonly Blocker[] => {
 	const isSame =
@@ -78,7 +73,6 @@ const checkSameCluster = ({backup: {plan}, cluster}: UndoFacts): readonly Blocke
 						`This backup is from ${plan.cluster.context ?? plan.cluster.server ?? 'another cluster'}, ` +
 						'but you are connected to a different cluster ' +
 						`(${cluster.context ?? cluster.server ?? 'unnamed'}).`,
-					object: null,
 				},
 			];
 };
@@ -109,7 +103,6 @@ const checkAnythingToUndo = ({backup: {plan}}: UndoFacts, writes: readonly Write
 					plan.action === 'repair'
 						? 'The reverted edit cannot be restored automatically. The backup has the edited resource.'
 						: `Helm ran this ${plan.action}, and changes applied by Helm cannot be undone. Run an upgrade or a rollback instead.`,
-				object: null,
 			},
 		];
 	}
@@ -129,7 +122,6 @@ const checkAnythingToUndo = ({backup: {plan}}: UndoFacts, writes: readonly Write
 			message: isDeletion
 				? 'Deleted resources are not recreated, because they would have a new UID and no status. The backup has a copy of each.'
 				: `Every ${subjectLabel} already matches the backup.`,
-			object: null,
 		},
 	];
 };
@@ -151,14 +143,6 @@ const describeDeletedResources = ({backup: {plan}}: UndoFacts, writes: readonly 
 		.filter(({object}, index) => writes[index]!.relation === 'gone' && !plan.configs?.includes(object))
 		.map(({object}) => `${object} was deleted and will not be recreated. The backup has a copy.`);
 
-const describeUninstallUndoLimits = ({backup: {plan}}: UndoFacts): readonly string[] =>
-	plan.action === 'uninstall' && plan.writes.some(({operation}) => operation === 'delete')
-		? [
-				'Only release records, Secrets and ConfigMaps are restored. Roll back afterward to recreate the other resources; ' +
-					'data in deleted PVCs is not recovered.',
-			]
-		: [];
-
 const describeConfigLimits = ({backup: {plan}, history: {helmView}}: UndoFacts): readonly string[] => [
 	`Only Secrets and ConfigMaps are restored; the rest of the ${plan.action} is not reversed.` +
 		(helmView.last === null
@@ -179,17 +163,15 @@ const undoneActionLabels: Readonly<Record<string, string>> = {
  * no newer revision exists. For an interrupted action, only the completed writes are reverted.
  */
 export const buildUndoPlan = (facts: UndoFacts): UndoPlan => {
-	const {
-		backup: {id, plan},
-		history,
-	} = facts;
+	const {id, plan} = facts.backup;
 	const configs = planConfigReversals(facts);
 	const writes = [...planWriteReversals(facts), ...configs];
-	const steps = listReversalSteps(writes);
+	// Writes are undone in reverse order so that a deployed revision always exists.
+	const steps = writes.toReversed().flatMap(write => write.steps ?? []);
 	const objects = configs.flatMap(({object}) => object ?? []);
-	const writeBlockers = writes.flatMap(({stop: blocker}) => (blocker === null ? [] : [blocker]));
+	const writeBlockers = writes.flatMap(({blocker}) => blocker ?? []);
 	return buildWritePlan('undo', facts, {
-		from: history.helmView.last,
+		from: facts.history.helmView.last,
 		steps: addBackupAndCheckSteps(facts, steps),
 		objects,
 		warnings: plan.writes.length === 0 && objects.length > 0 ? describeConfigLimits(facts) : [],
@@ -200,11 +182,14 @@ export const buildUndoPlan = (facts: UndoFacts): UndoPlan => {
 			...checkNamespaceExists(facts, steps),
 			...writeBlockers,
 		],
-		notes: [
+		notes: compact([
 			`${objects.length === 0 && plan.action !== 'uninstall' ? 'Reverts the changes made by' : 'Restores the state from before'} ` +
 				`${undoneActionLabels[plan.action] ?? `the ${plan.action}`} (backup ${id}).`,
 			...describeDeletedResources(facts, writes),
-			...describeUninstallUndoLimits(facts),
-		],
+			plan.action === 'uninstall' &&
+				plan.writes.some(({operation}) => operation === 'delete') &&
+				'Only release records, Secrets and ConfigMaps are restored. Roll back afterward to recreate the other resources; ' +
+					'data in deleted PVCs is not recovered.',
+		]),
 	});
 };

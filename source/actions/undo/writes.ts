@@ -1,19 +1,15 @@
 import {getRawManagedFields, getUid} from '../../kubernetes/fields.ts';
 import {triageFieldManager, type StoredRecord} from '../../kubernetes/object-metadata.ts';
-import {
-	getPatchState,
-	matchesManagerEntry,
-	type ManagerReference,
-	type ObjectPatch,
-} from '../../kubernetes/object-patch.ts';
+import {getPatchState, matchesManagerEntry, type ObjectPatch} from '../../kubernetes/object-patch.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import {rewriteJson} from '../../release/record/edit-json.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {isReversible, type Backup} from '../../session/backups.ts';
-import {isMapping, type JsonValue} from '../../shared/json.ts';
+import {compact} from '../../shared/format.ts';
+import {type JsonValue, isJsonEqual, asMapping} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {PlanStep} from '../plan/types.ts';
-import type {Blocker} from '../plan/blocker.ts';
+import type {Blocker, BlockerCode} from '../plan/blocker.ts';
 import {createWriteStep, getPatchRecordName, pinResource, splitRecordChanges} from '../plan/writes.ts';
 
 /**
@@ -22,29 +18,34 @@ import {createWriteStep, getPatchRecordName, pinResource, splitRecordChanges} fr
  */
 export type WriteReversal = {
 	readonly relation: 'as-left' | 'as-before' | 'other' | 'gone';
-	/** Null if reverting is unnecessary or impossible. */
-	readonly step: PlanStep | null;
-	readonly followUp?: readonly PlanStep[];
-	/** A blocker that prevents the whole undo, if any. */
-	readonly stop: Blocker | null;
+	/** Missing if reverting is unnecessary or impossible. */
+	readonly steps?: readonly PlanStep[];
+	/** Prevents the whole undo. */
+	readonly blocker?: Blocker;
 };
 
-const toManagerReferences = (entry: JsonValue): readonly ManagerReference[] =>
-	isMapping(entry) && typeof entry['manager'] === 'string' && typeof entry['operation'] === 'string'
-		? [{manager: entry['manager'], operation: entry['operation']}]
-		: [];
+export const blockReversal = (
+	object: string,
+	message: string,
+	code: BlockerCode = 'record-changed',
+): WriteReversal => ({relation: 'other', blocker: {code, message, object}});
 
 /** Swaps old and new values and restores the `managedFields` entries that the patch removed. */
 const invertResourcePatch = (patch: ObjectPatch, saved: JsonValue, current: JsonValue): ObjectPatch => ({
 	...patch,
 	changes: patch.changes.map(({path, pointer, from, to}) => ({path, pointer, from: to, to: from})),
 	target: pinResource(patch.target, current) ?? patch.target,
-	disowned: [
-		...patch.owned.flatMap(entry => toManagerReferences(entry)),
-		...(patch.disowned.some(({manager}) => manager !== triageFieldManager)
-			? [{manager: triageFieldManager, operation: 'Update'}]
-			: []),
-	],
+	disowned: compact([
+		...patch.owned
+			.map(entry => asMapping(entry))
+			.flatMap(({manager, operation}) =>
+				typeof manager === 'string' && typeof operation === 'string' ? [{manager, operation}] : [],
+			),
+		patch.disowned.some(({manager}) => manager !== triageFieldManager) && {
+			manager: triageFieldManager,
+			operation: 'Update',
+		},
+	]),
 	owned: getRawManagedFields(saved).filter(entry =>
 		patch.disowned.some(reference => matchesManagerEntry(entry, reference)),
 	),
@@ -59,24 +60,10 @@ const buildResourceRestoreStep = (patch: ObjectPatch): PlanStep =>
 		reverse: 'run the original action again',
 	});
 
-const createUndoConflict = (object: string, message: string): WriteReversal => ({
-	relation: 'other',
-	step: null,
-	stop: {code: 'record-changed', message, object},
-});
-
-export const createUnreadReversal = (object: string, {why}: {readonly why: string}): WriteReversal => ({
-	relation: 'other',
-	step: null,
-	stop: {
-		code: 'may-not-read',
-		message:
-			why === 'forbidden'
-				? 'You lack permission to read this resource, so its current state is unknown.'
-				: 'The resource could not be read, so its current state is unknown.',
-		object,
-	},
-});
+export const createUnreadReversal = (object: string, {why}: {readonly why: string}): WriteReversal => {
+	const cause = why === 'forbidden' ? 'You lack permission to read this resource' : 'The resource could not be read';
+	return blockReversal(object, `${cause}, so its current state is unknown.`, 'may-not-read');
+};
 
 /**
  * Checks whether a patch is still in effect and plans its inverse. `saved` is the resource from the backup.
@@ -95,22 +82,22 @@ export const planResourceUndo = (
 
 	const uid = getUid(current.value);
 	if (operation === 'delete') {
-		return {relation: uid === patch.target.uid ? 'as-before' : 'gone', step: null, stop: null};
+		return {relation: uid === patch.target.uid ? 'as-before' : 'gone'};
 	}
 
 	if (uid === null && !isReversible(patch)) {
-		return {relation: 'gone', step: null, stop: null};
+		return {relation: 'gone'};
 	}
 
 	if (!isReversible(patch)) {
-		return createUndoConflict(
+		return blockReversal(
 			object,
 			'Kubernetes does not allow adding a finalizer to a resource that is being deleted.',
 		);
 	}
 
 	if (uid !== patch.target.uid) {
-		return createUndoConflict(
+		return blockReversal(
 			object,
 			uid === null
 				? 'The resource was deleted, so there is nothing to restore.'
@@ -120,29 +107,23 @@ export const planResourceUndo = (
 
 	const state = getPatchState(current.value, patch);
 	if (state === 'other') {
-		return createUndoConflict(object, 'Another client modified the resource after helm-triage changed it.');
+		return blockReversal(object, 'Another client modified the resource after helm-triage changed it.');
 	}
 
 	return state === 'as-written'
-		? {
-				relation: 'as-left',
-				step: buildResourceRestoreStep(invertResourcePatch(patch, saved, current.value)),
-				stop: null,
-			}
-		: {relation: 'as-before', step: null, stop: null};
+		? {relation: 'as-left', steps: [buildResourceRestoreStep(invertResourcePatch(patch, saved, current.value))]}
+		: {relation: 'as-before'};
 };
 
-type RecordUndoFacts = {
+export type RecordUndoFacts = {
 	readonly backup: Backup;
 	readonly history: History;
+	/** The payload JSON of each backed-up record, keyed by name. Undecodable records are omitted. */
 	readonly bodies: ReadonlyMap<string, string>;
 };
 
 const findCurrentRecord = ({history}: RecordUndoFacts, name: string): Revision | null =>
 	history.revisions.find(({record}) => record.object.name === name) ?? null;
-
-const areLabelsEqual = (left: Readonly<Record<string, string>>, right: Readonly<Record<string, string>>): boolean =>
-	Object.keys({...left, ...right}).every(key => left[key] === right[key]);
 
 /** A record that helm-triage created counts as unmodified if everything but its timestamps matches the plan. */
 const getCreatedRecordState = (facts: RecordUndoFacts, patch: RecordPatch): WriteReversal['relation'] => {
@@ -167,7 +148,7 @@ const getCreatedRecordState = (facts: RecordUndoFacts, patch: RecordPatch): Writ
 	);
 	return release.json ===
 		rewriteJson(body, [...changes, {path: ['info', 'last_deployed'], value: release.lastDeployed}]) &&
-		areLabelsEqual(current.record.object.labels, {
+		isJsonEqual(current.record.object.labels, {
 			...source.object.labels,
 			owner: 'helm',
 			...labels,
@@ -204,9 +185,7 @@ const getRecordWriteState = (
 	if (patch.operation === 'delete') {
 		// A recreated record has a new UID, so compare its content. For an undecodable record, both payloads are
 		// undefined.
-		return json === body && areLabelsEqual(current!.record.object.labels, saved.object.labels)
-			? 'as-before'
-			: 'other';
+		return json === body && isJsonEqual(current!.record.object.labels, saved.object.labels) ? 'as-before' : 'other';
 	}
 
 	if (
@@ -220,11 +199,11 @@ const getRecordWriteState = (
 
 	const {labels} = current.record.object;
 	const {body: changes, labels: changedLabels} = splitRecordChanges(patch);
-	if (json === rewriteJson(body, changes) && areLabelsEqual(labels, {...saved.object.labels, ...changedLabels})) {
+	if (json === rewriteJson(body, changes) && isJsonEqual(labels, {...saved.object.labels, ...changedLabels})) {
 		return 'as-left';
 	}
 
-	return json === body && areLabelsEqual(labels, saved.object.labels) ? 'as-before' : 'other';
+	return json === body && isJsonEqual(labels, saved.object.labels) ? 'as-before' : 'other';
 };
 
 const invertRecordPatch = ({object, operation, changes}: RecordPatch): RecordPatch => ({
@@ -251,41 +230,20 @@ const buildRecordRestoreStep = (patch: RecordPatch): PlanStep =>
 		reverse: 'run the original action again',
 	});
 
-const createRecordChangedBlocker = (name: string): Blocker => ({
-	code: 'record-changed',
-	message: 'Another client modified the release record after helm-triage changed it.',
-	object: name,
-});
-
 /** Checks whether a write to a release record is still in effect and plans an exact restore from the backup. */
-export const planRecordUndo = (facts: RecordUndoFacts, patch: RecordPatch): WriteReversal => {
+export function planRecordUndo(facts: RecordUndoFacts, patch: RecordPatch): WriteReversal {
 	const name = getPatchRecordName(patch);
-	if (patch.operation === 'create' && patch.changes.some(({path}) => path === 'version')) {
-		const state = getCreatedRecordState(facts, patch);
-		return {
-			relation: state,
-			step: state === 'as-left' ? buildRecordDeletionStep(patch) : null,
-			stop: state === 'other' ? createRecordChangedBlocker(name) : null,
-		};
+	const isNewRevision = patch.operation === 'create' && patch.changes.some(({path}) => path === 'version');
+	const saved = facts.backup.records.find(({object}) => object.name === name);
+	if (!isNewRevision && saved === undefined) {
+		return blockReversal(name, `The backup does not contain release record ${name}.`, 'nothing-to-undo');
 	}
 
-	const saved = facts.backup.records.find(({object}) => object.name === name) ?? null;
-	if (saved === null) {
-		return {
-			relation: 'other',
-			step: null,
-			stop: {
-				code: 'nothing-to-undo',
-				message: `The backup does not contain release record ${name}.`,
-				object: name,
-			},
-		};
+	const relation = isNewRevision ? getCreatedRecordState(facts, patch) : getRecordWriteState(facts, patch, saved!);
+	if (relation === 'other') {
+		return blockReversal(name, 'Another client modified the release record after helm-triage changed it.');
 	}
 
-	const state = getRecordWriteState(facts, patch, saved);
-	return {
-		relation: state,
-		step: state === 'as-left' ? buildRecordRestoreStep(patch) : null,
-		stop: state === 'other' ? createRecordChangedBlocker(name) : null,
-	};
-};
+	const step = isNewRevision ? buildRecordDeletionStep(patch) : buildRecordRestoreStep(patch);
+	return {relation, steps: relation === 'as-left' ? [step] : []};
+}

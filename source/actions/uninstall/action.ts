@@ -1,11 +1,9 @@
-import {getPolicyFlags, type PolicyFlags} from '../../config/policy.ts';
+import {getPolicyFlags} from '../../config/policy.ts';
 import {getUid} from '../../kubernetes/fields.ts';
-import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
-import {parseResourceAddress} from '../../manifest/address.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, type Flag} from '../../shared/flags.ts';
-import type {AsyncTask} from '../../shared/progress.ts';
+import {type AsyncTask, neverAborted} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
 import type {Action} from '../action.ts';
@@ -13,10 +11,10 @@ import {describeToggle} from '../toggles.ts';
 import type {RemainingResource} from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
 import type {Replan} from '../execute/verify.ts';
-import type {PlannedObject} from '../plan/types.ts';
+import type {PlannedObject, PlanTarget} from '../plan/types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {createWriteExecutor} from '../execute/writes.ts';
-import {planCancelUninstall, planUninstall} from './collect.ts';
+import {planCancelUninstall, planUninstall, type UninstallInput} from './collect.ts';
 import {shouldWaitForDeletion, uninstallEvaluator} from './outcome.ts';
 import {isCancelUninstallPlan, type CancelUninstallPlan, type UninstallOutcome, type UninstallPlan} from './types.ts';
 
@@ -25,11 +23,6 @@ const deletionTimeoutSeconds = 60;
 
 const deletionPollIntervalSeconds = 2;
 
-const parsePlannedResourceName = ({address, apiVersion, kind}: PlannedObject): ObjectName => {
-	const {namespace, name} = parseResourceAddress(address);
-	return {apiVersion, kind, namespace, name};
-};
-
 /**
  * A recreated resource (different UID) counts as deleted. An unreadable one counts as remaining, because its deletion
  * is unconfirmed.
@@ -37,12 +30,8 @@ const parsePlannedResourceName = ({address, apiVersion, kind}: PlannedObject): O
 const findRemainingResources = async (
 	cluster: Cluster,
 	objects: readonly PlannedObject[],
-	signal: AbortSignal,
 ): Promise<readonly RemainingResource[]> => {
-	const responses = await cluster.read(
-		objects.map(object => parsePlannedResourceName(object)),
-		signal,
-	);
+	const responses = await cluster.read(objects, neverAborted);
 	return objects.flatMap((object, index): RemainingResource[] => {
 		const response = responses[index];
 		if (response?.ok !== true) {
@@ -78,9 +67,8 @@ async function* waitForResourceDeletion(
 		return {...checked, left: []};
 	}
 
-	const {signal: neverAbortedSignal} = new AbortController();
 	for (let elapsedSeconds = 0; ; elapsedSeconds += deletionPollIntervalSeconds) {
-		const remaining = await findRemainingResources(cluster, deletions, neverAbortedSignal);
+		const remaining = await findRemainingResources(cluster, deletions);
 		const isDone =
 			exitCode !== 0 ||
 			signal.aborted ||
@@ -122,14 +110,10 @@ export async function* executeUninstall(
 /** Reverts an incomplete uninstall by editing the release record. */
 export const executeCancelUninstall = createWriteExecutor<unknown>(planCancelUninstall);
 
-type UninstallRequest = {
+type UninstallRequest = Omit<UninstallInput, keyof PlanTarget> & {
 	readonly kind: 'uninstall';
-	readonly keepHistory: boolean;
 	/** Reverts an unfinished uninstall instead. */
 	readonly bringBack: boolean;
-	readonly flags: PolicyFlags;
-	/** The releases that are uninstalled in the same group. */
-	readonly groupMembers?: readonly string[];
 };
 
 const helmUninstallFlags: readonly Flag[] = [

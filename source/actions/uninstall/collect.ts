@@ -2,12 +2,13 @@ import type {PolicyFlags} from '../../config/policy.ts';
 import {findTransitiveDependents} from '../../config/types.ts';
 import {parseReleaseAddress} from '../../release/address.ts';
 import {buildReleaseRow, groupRecordsByRelease} from '../../release/history/summaries.ts';
-import {findRelease, type ReleaseQuery} from '../../session/find-release.ts';
+import {findRelease} from '../../session/find-release.ts';
 import {withCachedPayload} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {createProgressStep, drainSteps, type AsyncTask, type ProgressStep} from '../../shared/progress.ts';
 import {notRequested, ok, type Result} from '../../shared/result.ts';
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
+import type {PlanTarget} from '../plan/types.ts';
 import {collectHelmContext, failWithoutRecords, finishPlanning} from '../preflight/collect.ts';
 import {detectSequencing} from '../preflight/sequencing.ts';
 import {planWrites} from '../writes/collect.ts';
@@ -41,18 +42,15 @@ const findInstalledDependents = async (
 	return dependents.filter(dependent => dependent !== null);
 };
 
-export type UninstallInput = ReleaseQuery & {
+export type UninstallInput = PlanTarget & {
 	/** Keeps the release records and marks the latest one `uninstalled`. */
 	readonly keepHistory: boolean;
 	/** Releases uninstalled in the same group, as `NAMESPACE/NAME`. */
 	readonly groupMembers?: readonly string[];
-	/** Blocker codes that the user acknowledged. */
-	readonly acknowledge: readonly string[];
+
 	/** Overrides for the default Helm flags. */
 	readonly flags: PolicyFlags;
 };
-
-type CancelUninstallInput = ReleaseQuery & {readonly acknowledge: readonly string[]};
 
 /** Reads the release's history, lock state and owners, and everything that an uninstall would affect. */
 async function* readUninstallFacts(
@@ -114,7 +112,7 @@ export async function* planUninstall(
  */
 export async function* planCancelUninstall(
 	session: Session,
-	input: CancelUninstallInput,
+	input: PlanTarget,
 	signal: AbortSignal,
 ): AsyncTask<CancelUninstallPlan> {
 	const read = yield* readUninstallFacts(session, {...input, keepHistory: false, flags: {}}, signal);

@@ -1,26 +1,21 @@
 import {listHookChanges, toStoredResource} from '../../consequences/changes.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import type {Consequence} from '../../consequences/types.ts';
-import {readHelmOwnership} from '../../drift/desired.ts';
 import type {HelmApplyMethod} from '../../drift/predict/apply-method.ts';
 import type {Hook, Release} from '../../helm/types.ts';
 import {getUninstallPolicy, isKeptAtUninstall, type ManifestObject} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
 import {createPlannedResource, getOwningRelease, summarizeLiveResource} from '../plan/build.ts';
-import {isDeletedBeforeCreation, listHooksForEvents} from '../plan/hooks.ts';
-import type {PlannedObject} from '../plan/types.ts';
-import {resolveResources} from '../plan/context.ts';
+import {isDeletedBeforeCreation, listHooksForEvents, type HookRun} from '../plan/hooks.ts';
+import type {PlannedObject, Prediction} from '../plan/types.ts';
+import {resolveResources, getKnownResource, keepLast} from '../plan/context.ts';
 import type {RetainedHook} from '../preflight/hook-objects.ts';
-import {
-	getReleaseToUninstall,
-	getRevisionToUninstall,
-	isAlreadyUninstalled,
-	skipsUnownedResources,
-	type UninstallFacts,
-} from './types.ts';
+import {hasOwnershipMetadata} from '../preflight/resources.ts';
+import {getReleaseToUninstall, isAlreadyUninstalled, skipsUnownedResources, type UninstallFacts} from './types.ts';
 
 /**
  * Returns the names of the CRDs in the stored chart's `crds/` directory. Helm installs them once and never upgrades or
@@ -37,28 +32,22 @@ export const listChartCrds = (release: Release): readonly string[] => [
 const uninstallEvents = ['pre-delete', 'post-delete'] as const;
 
 /** Empty with `--no-hooks`, or if the release is already uninstalled. */
-export const listUninstallHooks = (
-	facts: Pick<UninstallFacts, 'history' | 'policy'>,
-): ReadonlyArray<{readonly event: string; readonly hook: Hook}> =>
+export const listUninstallHooks = (facts: Pick<UninstallFacts, 'history' | 'policy'>): readonly HookRun[] =>
 	facts.policy.noHooks.value || isAlreadyUninstalled(facts)
 		? []
 		: listHooksForEvents(getReleaseToUninstall(facts), uninstallEvents);
 
 export const isUninstallHook = ({events}: Hook): boolean => uninstallEvents.some(event => events.includes(event));
 
-/** A stored hook and its resources, with namespaces resolved. */
-type ResolvedHook = {readonly hook: Hook; readonly objects: readonly ManifestObject[]};
-
 export const resolveHookResources = (
-	facts: Pick<UninstallFacts, 'history' | 'hooks' | 'cluster' | 'served'>,
-): readonly ResolvedHook[] => {
-	const storedHooks = getReleaseToUninstall(facts)?.hooks ?? [];
-	return facts.hooks.flatMap(({index, documents}) =>
-		storedHooks[index] === undefined
-			? []
-			: [{hook: storedHooks[index], objects: resolveResources(facts, documents)}],
-	);
-};
+	facts: UninstallFacts,
+): ReadonlyArray<{readonly hook: Hook; readonly objects: readonly ManifestObject[]}> =>
+	facts.hooks.map(({hook, documents}) => ({hook, objects: resolveResources(facts, documents)}));
+
+export function listRunningHookResources(facts: UninstallFacts): readonly ManifestObject[] {
+	const running = new Set(listUninstallHooks(facts).map(({hook}) => hook));
+	return resolveHookResources(facts).flatMap(({hook, objects}) => (running.has(hook) ? objects : []));
+}
 
 /**
  * Lists hook resources that an earlier run may have left behind and that Helm does not delete first. A hook with both
@@ -85,12 +74,9 @@ export const listRetainedUninstallHooks = (facts: UninstallFacts): readonly Reta
 export const getUninstallHookMethod = ({helm}: Pick<UninstallFacts, 'helm'>): HelmApplyMethod =>
 	helm?.major === 4 ? 'ssa' : 'csa';
 
-type DeletionPrediction = Pick<PlannedObject, 'change' | 'why'>;
-
 /** Empty if the release is already uninstalled. */
-export const listUninstallResources = (
-	facts: Pick<UninstallFacts, 'documents' | 'cluster' | 'served' | 'history'>,
-): readonly ManifestObject[] => (isAlreadyUninstalled(facts) ? [] : resolveResources(facts, facts.documents));
+export const listUninstallResources = (facts: UninstallFacts): readonly ManifestObject[] =>
+	isAlreadyUninstalled(facts) ? [] : resolveResources(facts, facts.documents);
 
 /**
  * Returns why an uninstall skips a stored document, or null if it deletes the resource.
@@ -112,14 +98,8 @@ const findSkipReason = ({document}: ManifestObject): string | null => {
 		: `the stored helm.sh/resource-policy is "${policy}" rather than keep, but Helm still silently leaves it`;
 };
 
-/** Helm 4.3 requires the managed-by label and both ownership annotations to match (verified on 4.3.1). */
-const hasMatchingOwnership = ({history, cluster}: UninstallFacts, live: JsonValue): boolean => {
-	const {managedBy, release, namespace} = readHelmOwnership(live);
-	return managedBy === 'Helm' && release === history.release.name && namespace === cluster.namespace;
-};
-
-const predictLiveDeletion = (facts: UninstallFacts, live: JsonValue): DeletionPrediction => {
-	if (!hasMatchingOwnership(facts, live) && skipsUnownedResources(facts)) {
+const predictLiveDeletion = (facts: UninstallFacts, live: JsonValue): Prediction => {
+	if (!hasOwnershipMetadata(facts, live) && skipsUnownedResources(facts)) {
 		const owner = getOwningRelease(live, facts.cluster);
 		const thisRelease = `${facts.cluster.namespace}/${facts.history.release.name}`;
 		return {
@@ -135,20 +115,20 @@ const predictLiveDeletion = (facts: UninstallFacts, live: JsonValue): DeletionPr
 		change: 'delete',
 		why:
 			deletion === null
-				? `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}`
+				? `in revision ${getLastRevision(facts.history)?.revision ?? '?'}`
 				: `terminating since ${deletion.since}` +
 					(deletion.finalizers.length === 0 ? '' : `, waiting for ${deletion.finalizers.join(', ')}`),
 	};
 };
 
-const predictDeletion = (facts: UninstallFacts, object: ManifestObject): DeletionPrediction => {
+const predictDeletion = (facts: UninstallFacts, object: ManifestObject): Prediction => {
 	const skipReason = findSkipReason(object);
 	const found = facts.live.get(object.address);
 	if (found?.known !== true) {
 		return skipReason === null
 			? {
 					change: 'delete',
-					why: `in revision ${getRevisionToUninstall(facts)?.revision ?? '?'}; the live resource was not checked`,
+					why: `in revision ${getLastRevision(facts.history)?.revision ?? '?'}; the live resource was not checked`,
 				}
 			: {change: 'keep', why: skipReason};
 	}
@@ -163,32 +143,30 @@ const predictDeletion = (facts: UninstallFacts, object: ManifestObject): Deletio
 	return skipReason === null ? predictLiveDeletion(facts, found.value) : {change: 'keep', why: skipReason};
 };
 
-const planResourceDeletion = (facts: UninstallFacts, object: ManifestObject): PlannedObject => {
-	const found = facts.live.get(object.address);
-	const liveSummary =
-		found?.known === true && found.value !== null ? summarizeLiveResource(found.value, facts.cluster) : {};
-	return createPlannedResource(object, {...predictDeletion(facts, object), ...liveSummary});
-};
-
 const uninstallChangeOrder: ReadonlyArray<PlannedObject['change']> = ['delete', 'keep', 'same'];
 
 /**
  * Predicts the outcome for each distinct resource in the latest readable manifest, in the order deleted, kept, already
  * absent.
  */
-export const planUninstallResources = (facts: UninstallFacts): readonly PlannedObject[] =>
-	new Map(listUninstallResources(facts).map(object => [object.address, planResourceDeletion(facts, object)]))
-		.values()
-		.toArray()
-		.toSorted((a, b) => uninstallChangeOrder.indexOf(a.change) - uninstallChangeOrder.indexOf(b.change));
+export const planUninstallResources = (facts: UninstallFacts): readonly PlannedObject[] => {
+	const objects = listUninstallResources(facts).map(object =>
+		createPlannedResource(object, {
+			...predictDeletion(facts, object),
+			...summarizeLiveResource(getKnownResource(facts.live.get(object.address)), facts.cluster),
+		}),
+	);
+	return keepLast(objects, ({address}) => address).toSorted(
+		(a, b) => uninstallChangeOrder.indexOf(a.change) - uninstallChangeOrder.indexOf(b.change),
+	);
+};
 
 export const predictUninstallConsequences = (
 	facts: UninstallFacts,
 	objects: readonly PlannedObject[],
 ): readonly Consequence[] => {
 	const stored = new Map(listUninstallResources(facts).map(object => [object.address, object]));
-	const running = new Set(listUninstallHooks(facts).map(({hook}) => hook));
-	const hooks = resolveHookResources(facts).flatMap(resolved => (running.has(resolved.hook) ? resolved.objects : []));
+	const hooks = listRunningHookResources(facts);
 	const deletions = objects
 		.filter(({change}) => change === 'delete')
 		.map(({address, live}) => ({

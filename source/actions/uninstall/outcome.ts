@@ -1,9 +1,10 @@
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
-import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
+import {capitalize, formatCount, joinWithAnd, compact} from '../../shared/format.ts';
 import {formatOptionalRevision, listNewRevisions} from '../execute/concurrent-writes.ts';
 import {describeHelmFailure, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
 import {listConfigBackups} from '../plan/backup.ts';
+import {formatReleaseArgument, quoteTriageCommand, quoteTriageSuggestion} from '../plan/commands.ts';
 import type {UninstallOutcome, UninstallPlan} from './types.ts';
 
 /** Helm deletes only the records that it can decode. */
@@ -22,18 +23,15 @@ const recordsConfirmUninstall = (outcome: UninstallOutcome): boolean => {
 		: after.revisions.every(({record}) => !deletable.has(record.object.name));
 };
 
-/** Returns the resources for which the user acknowledged that a finalizer may block deletion. */
-const getAcknowledgedStuckResources = ({reasons}: UninstallPlan): ReadonlySet<string | null> =>
-	new Set(
-		reasons
-			.filter(({code, acknowledged}) => code === 'finalizer-may-hang' && acknowledged)
-			.map(({object}) => object),
+/** Skips terminating resources for which the user acknowledged that a finalizer may block deletion. */
+export const shouldWaitForDeletion = (plan: UninstallPlan, {address, deletedAt}: RemainingResource): boolean =>
+	deletedAt === null ||
+	!plan.reasons.some(
+		({code, acknowledged, object}) => code === 'finalizer-may-hang' && acknowledged && object === address,
 	);
 
-const findUnexpectedLeftovers = ({plan, left: remaining}: UninstallOutcome): readonly RemainingResource[] => {
-	const known = getAcknowledgedStuckResources(plan);
-	return (remaining ?? []).filter(({address, deletedAt}) => deletedAt === null || !known.has(address));
-};
+const findUnexpectedLeftovers = ({plan, left: remaining}: UninstallOutcome): readonly RemainingResource[] =>
+	(remaining ?? []).filter(resource => shouldWaitForDeletion(plan, resource));
 
 const describeRemainingResource = ({address, deletedAt, finalizers, isUnreadable}: RemainingResource): string =>
 	deletedAt === null
@@ -45,12 +43,11 @@ const describeRemainingResource = ({address, deletedAt, finalizers, isUnreadable
 
 const maxListedLeftovers = 10;
 
-const describeRemainingResources = (remaining: readonly RemainingResource[]): readonly string[] => [
-	...remaining.slice(0, maxListedLeftovers).map(object => describeRemainingResource(object)),
-	...(remaining.length > maxListedLeftovers
-		? [`${remaining.length - maxListedLeftovers} more resources still exist.`]
-		: []),
-];
+const describeRemainingResources = (remaining: readonly RemainingResource[]): readonly string[] =>
+	compact([
+		...remaining.slice(0, maxListedLeftovers).map(object => describeRemainingResource(object)),
+		remaining.length > maxListedLeftovers && `${remaining.length - maxListedLeftovers} more resources still exist.`,
+	]);
 
 const describeRetainedResources = ({objects}: UninstallPlan): readonly string[] => {
 	const kept = objects.filter(({change, live}) => change === 'keep' && live !== null).map(({address}) => address);
@@ -75,11 +72,15 @@ const describeUninstallBackup = ({plan, backup, backupId}: UninstallOutcome): re
 	const deletesNamespace = plan.objects.some(({kind, change}) => kind === 'Namespace' && change === 'delete');
 	const undo =
 		` ${deletesNamespace ? 'Once the deleted namespace exists again, ' : ''}` +
-		`\`helm-triage undo ${backupId}\` restores the ${joinWithAnd(restorable)}, but no other resources.`;
+		`${quoteTriageCommand(plan, `undo ${backupId}`)} restores the ${joinWithAnd(restorable)}, but no other resources.`;
 	return [`The previous release records are backed up in ${backup}.${restorable.length === 0 ? '' : undo}`];
 };
 
-const describePartialDeletion = (deletedCount: number, plannedCount: number): string => {
+const describeDeletions = (deletedCount: number, plannedCount: number): string => {
+	if (deletedCount === plannedCount) {
+		return `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.`;
+	}
+
 	if (deletedCount === 0) {
 		return plannedCount === 1 ? 'The resource still exists.' : `All ${plannedCount} resources still exist.`;
 	}
@@ -92,27 +93,19 @@ const describeUninstallSuccess: HelmResultEvaluator<UninstallPlan>['describeSucc
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
 	const leftovers = remaining ?? [];
 	const deletedCount = plannedCount - leftovers.length;
-	return [
+	return compact([
 		plan.keepHistory
 			? `${capitalize(formatOptionalRevision(plan.from))} is uninstalled, and the release history was kept.`
 			: after === null || getLastRevision(after) === null
 				? `Helm no longer finds any record of ${plan.release.name}.`
 				: `${plan.release.name} was uninstalled.`,
-		...(plannedCount === 0
-			? []
-			: [
-					leftovers.length === 0
-						? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.`
-						: describePartialDeletion(deletedCount, plannedCount),
-				]),
+		plannedCount > 0 && describeDeletions(deletedCount, plannedCount),
 		...describeRemainingResources(leftovers),
-		...(leftovers.length === 0
-			? []
-			: ['Helm will not retry; deletion completes when the controller removes its finalizer.']),
+		leftovers.length > 0 && 'Helm will not retry; deletion completes when the controller removes its finalizer.',
 		...describeRetainedResources(plan),
 		...concurrentWrites.map(({what: message}) => message),
 		...describeUninstallBackup(outcome),
-	];
+	]);
 };
 
 const describeRecordsAfterUninstall = ({after, plan}: UninstallOutcome): readonly string[] => {
@@ -147,36 +140,34 @@ const describeUninstallFailure: HelmResultEvaluator<UninstallPlan>['describeFail
 	const {left: remaining, concurrentWrites, plan} = outcome;
 	const unreadable = (remaining ?? []).filter(({isUnreadable}) => isUnreadable);
 	const plannedCount = plan.objects.filter(({change}) => change === 'delete').length;
-	return [
+	return compact([
 		...describeHelmFailure(
 			outcome,
 			`The uninstall of ${plan.release.name}`,
 			`Helm reported uninstalling ${plan.release.name}, but ${describeDiscrepancy(outcome, unreadable.length)}.`,
 		),
 		...describeRecordsAfterUninstall(outcome),
-		...(remaining === null || plannedCount === 0 || unreadable.length > 0
-			? []
-			: [
-					remaining.length === 0
-						? `${plannedCount === 1 ? 'The resource was' : `All ${plannedCount} resources were`} deleted.`
-						: `${remaining.length} of ${formatCount(plannedCount, 'resource')} still ` +
-							`${remaining.length === 1 ? 'exists' : 'exist'}.`,
-				]),
+		remaining !== null &&
+			plannedCount > 0 &&
+			unreadable.length === 0 &&
+			(remaining.length === 0
+				? describeDeletions(plannedCount, plannedCount)
+				: `${remaining.length} of ${formatCount(plannedCount, 'resource')} still ` +
+					`${remaining.length === 1 ? 'exists' : 'exist'}.`),
 		...describeRemainingResources(
 			(remaining ?? []).filter(({deletedAt}) => deletedAt !== null || outcome.exitCode === 0),
 		),
-		...(unreadable.length === 0 && mayHaveUninstalledNewerRevision(outcome)
-			? [
-					'Helm uninstalls the latest revision. Another client may have created one after this plan ' +
-						'was made; if so, its record was deleted too.',
-				]
-			: []),
+		unreadable.length === 0 &&
+			mayHaveUninstalledNewerRevision(outcome) &&
+			'Helm uninstalls the latest revision. Another client may have created one after this plan ' +
+				'was made; if so, its record was deleted too.',
 		...concurrentWrites.map(({what: message}) => message),
-	].join('\n');
+	]).join('\n');
 };
 
-const suggestUninstallNextStep = ({after, left: remaining}: UninstallOutcome, name: string): string => {
-	const triageCommand = `\`helm-triage triage ${name}\``;
+const suggestUninstallNextStep = ({plan, after, left: remaining}: UninstallOutcome): string => {
+	const triageCommand = quoteTriageSuggestion(plan);
+	const uninstall = `uninstall ${formatReleaseArgument(plan)}`;
 	if (after === null) {
 		return `Run ${triageCommand} for next steps once the release records are readable.`;
 	}
@@ -189,19 +180,9 @@ const suggestUninstallNextStep = ({after, left: remaining}: UninstallOutcome, na
 	}
 
 	return last.status === 'uninstalling'
-		? `Fix the cause and run \`helm-triage uninstall ${name}\` to continue. ` +
-				`If no resources are missing, \`helm-triage uninstall ${name} --bring-back\` cancels the uninstall.`
+		? `Fix the cause and run ${quoteTriageCommand(plan, uninstall)} to continue. ` +
+				`If no resources are missing, ${quoteTriageCommand(plan, `${uninstall} --bring-back`)} cancels the uninstall.`
 		: `Run ${triageCommand} for next steps.`;
-};
-
-const formatUninstallFailureHint: HelmResultEvaluator<UninstallPlan>['failureHint'] = outcome => {
-	const {
-		plan: {release, cluster},
-	} = outcome;
-	return [
-		suggestUninstallNextStep(outcome, `${release.namespace ?? cluster.namespace}/${release.name}`),
-		...describeUninstallBackup(outcome),
-	].join(' ');
 };
 
 /** An uninstall succeeded if its records and resources were removed and no other client wrote to the release. */
@@ -217,10 +198,6 @@ export const uninstallEvaluator: HelmResultEvaluator<UninstallPlan> = {
 	},
 	describeSuccess: describeUninstallSuccess,
 	describeFailure: describeUninstallFailure,
-	failureHint: formatUninstallFailureHint,
+	failureHint: outcome => [suggestUninstallNextStep(outcome), ...describeUninstallBackup(outcome)].join(' '),
 	wasDone: ({plan: {release}}) => `${release.name} was uninstalled`,
 };
-
-/** Skips terminating resources for which the user acknowledged that a finalizer may block deletion. */
-export const shouldWaitForDeletion = (plan: UninstallPlan, {address, deletedAt}: RemainingResource): boolean =>
-	deletedAt === null || !getAcknowledgedStuckResources(plan).has(address);

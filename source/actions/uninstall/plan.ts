@@ -1,6 +1,7 @@
 import {buildHelmUninstallCommand} from '../../helm/command.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
 import {
 	buildBasePlan,
 	buildClientDeadNotes,
@@ -9,11 +10,9 @@ import {
 	buildResumeNotes,
 	formatTruncatedList,
 } from '../plan/build.ts';
-import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
-import {formatHookLabel} from '../plan/hooks.ts';
+import {getKnownResource} from '../plan/context.ts';
 import {buildPolicyNotes} from '../plan/policy.ts';
 import type {PlannedObject, PlanStep} from '../plan/types.ts';
-import {toPlanBlocker} from '../plan/blocker.ts';
 import {selectDeleted} from '../preflight/resources.ts';
 import {describeHandledFinalizers} from './finalizers.ts';
 import {
@@ -23,8 +22,8 @@ import {
 	predictUninstallConsequences,
 	resolveHookResources,
 } from './objects.ts';
-import {findUninstallBlockers} from './preflight.ts';
-import {getRevisionToUninstall, isAlreadyUninstalled, type UninstallFacts, type UninstallPlan} from './types.ts';
+import {uninstallChecks} from './preflight.ts';
+import {isAlreadyUninstalled, type UninstallFacts, type UninstallPlan} from './types.ts';
 
 /** Explains how to recover the release, which depends on `--keep-history`. */
 const describeHistoryRetention = (facts: UninstallFacts): string => {
@@ -47,14 +46,11 @@ const describeRemainingHooks = (facts: UninstallFacts): readonly string[] => {
 	const remaining = resolveHookResources(facts).flatMap(({hook, objects}) =>
 		objects
 			.map(({address}) => address)
-			.filter(address => {
-				if (running.has(hook)) {
-					return !hook.deletePolicies.includes('hook-succeeded');
-				}
-
-				const found = facts.live.get(address);
-				return found?.known === true && found.value !== null;
-			}),
+			.filter(address =>
+				running.has(hook)
+					? !hook.deletePolicies.includes('hook-succeeded')
+					: getKnownResource(facts.live.get(address)) !== null,
+			),
 	);
 	return remaining.length === 0 || isAlreadyUninstalled(facts)
 		? []
@@ -65,9 +61,7 @@ const describeRemainingHooks = (facts: UninstallFacts): readonly string[] => {
 };
 
 const describeSkippedHooks = (facts: UninstallFacts): readonly string[] => {
-	const names = resolveHookResources(facts)
-		.filter(({hook}) => isUninstallHook(hook))
-		.map(({hook}) => `${hook.kind}/${hook.name}`);
+	const names = facts.hooks.filter(({hook}) => isUninstallHook(hook)).map(({hook}) => `${hook.kind}/${hook.name}`);
 	return facts.policy.noHooks.value && names.length > 0 && !isAlreadyUninstalled(facts)
 		? [
 				`Skipped by --no-hooks: ${formatTruncatedList([...new Set(names)])}. ` +
@@ -77,71 +71,40 @@ const describeSkippedHooks = (facts: UninstallFacts): readonly string[] => {
 		: [];
 };
 
-const describeRemainingCrds = ({crds}: UninstallFacts): readonly string[] =>
-	crds.length === 0
-		? []
-		: [
-				`CRDs from the chart's crds/ directory remain, with all their custom resources: ${formatTruncatedList(crds)}.`,
-			];
-
-const describeIgnoredKeepPolicy = (objects: readonly PlannedObject[]): readonly string[] => {
-	const annotatedAddresses = objects
-		.filter(object => object.change === 'delete' && hasLiveKeepPolicy(object.live))
-		.map(({address}) => address);
-	return annotatedAddresses.length === 0
-		? []
-		: [
-				'An uninstall ignores helm.sh/resource-policy=keep on live resources, so ' +
-					`${formatTruncatedList(annotatedAddresses)} will still be deleted.`,
-			];
-};
-
-const describeUnreadableRecords = ({history, keepHistory}: UninstallFacts): readonly string[] => {
-	const recordNames = history.revisions
-		.filter(({record}) => record.decoded?.ok === false)
-		.map(({record}) => record.object.name);
-	return recordNames.length === 0 || keepHistory
-		? []
-		: [
-				`Helm cannot read ${formatTruncatedList(recordNames)} and leaves ` +
-					`${recordNames.length === 1 ? 'it' : 'them'} behind. ` +
-					`The release name stays in use until ${recordNames.length === 1 ? 'it is' : 'they are'} ` +
-					'deleted.',
-			];
-};
-
-const describeWaitBehavior = ({policy}: UninstallFacts): readonly string[] =>
-	policy.wait.value === 'hookOnly'
-		? []
-		: ['Helm waits until all resources are deleted. On timeout it fails but still deletes the release records.'];
-
-const describeOrphanedResources = ({history}: UninstallFacts): readonly string[] => {
-	const last = history.revisions.find(({revision}) => revision === history.helmView.last);
+function buildUninstallNotes(facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] {
+	const {history, crds, policy, keepHistory} = facts;
 	const {deployed} = history.helmView;
-	return last !== undefined && deployed !== null && deployed !== last.revision && last.status !== 'uninstalling'
-		? [
-				`Helm deletes the resources of revision ${last.revision}, the latest ` +
-					`(${last.status ?? 'no status'}). Resources that are only in deployed revision ${deployed} are ` +
-					'orphaned.',
-			]
-		: [];
-};
-
-const buildUninstallNotes = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly string[] => [
-	describeHistoryRetention(facts),
-	...describeOrphanedResources(facts),
-	...describeRemainingCrds(facts),
-	...describeIgnoredKeepPolicy(objects),
-	...describeHandledFinalizers(facts, objects),
-	...describeRemainingHooks(facts),
-	...describeSkippedHooks(facts),
-	...describeWaitBehavior(facts),
-	...buildPolicyNotes('uninstall', facts),
-	...describeUnreadableRecords(facts),
-	...buildClientDeadNotes(facts),
-	...buildClusterIdentityNotes(facts),
-	...buildResumeNotes(facts.owners),
-];
+	const last = history.revisions.find(({revision}) => revision === history.helmView.last);
+	const annotated = selectDeleted(objects).flatMap(({address, live}) => (hasLiveKeepPolicy(live) ? [address] : []));
+	const unreadable = history.revisions.flatMap(({record}) =>
+		record.decoded?.ok === false ? [record.object.name] : [],
+	);
+	const leavesOrphans =
+		last !== undefined && deployed !== null && deployed !== last.revision && last.status !== 'uninstalling';
+	return compact([
+		describeHistoryRetention(facts),
+		leavesOrphans &&
+			`Helm deletes the resources of revision ${last.revision}, the latest (${last.status ?? 'no status'}). ` +
+				`Resources that are only in deployed revision ${deployed} are orphaned.`,
+		crds.length > 0 &&
+			`CRDs from the chart's crds/ directory remain, with all their custom resources: ${formatTruncatedList(crds)}.`,
+		annotated.length > 0 &&
+			`An uninstall ignores helm.sh/resource-policy=keep on live resources, so ${formatTruncatedList(annotated)} will still be deleted.`,
+		...describeHandledFinalizers(facts, objects),
+		...describeRemainingHooks(facts),
+		...describeSkippedHooks(facts),
+		policy.wait.value !== 'hookOnly' &&
+			'Helm waits until all resources are deleted. On timeout it fails but still deletes the release records.',
+		...buildPolicyNotes('uninstall', facts),
+		unreadable.length > 0 &&
+			!keepHistory &&
+			`Helm cannot read ${formatTruncatedList(unreadable)} and leaves ${unreadable.length === 1 ? 'it' : 'them'} behind. ` +
+				`The release name stays in use until ${unreadable.length === 1 ? 'it is' : 'they are'} deleted.`,
+		...buildClientDeadNotes(facts),
+		...buildClusterIdentityNotes(facts),
+		...buildResumeNotes(facts.owners),
+	]);
+}
 
 const describeUninstallEffect = (
 	facts: UninstallFacts,
@@ -150,15 +113,16 @@ const describeUninstallEffect = (
 ): string => {
 	const deletedCount = selectDeleted(objects).length;
 	const recordCount = facts.history.revisions.filter(({record}) => record.decoded?.ok !== false).length;
-	return joinWithAnd([
-		...(isAlreadyUninstalled(facts)
-			? []
-			: [deletedCount === 0 ? 'deletes no resources' : `deletes ${formatCount(deletedCount, 'resource')}`]),
-		...(hookCount === 0 ? [] : [`runs ${formatCount(hookCount, 'hook')}`]),
-		facts.keepHistory
-			? `marks revision ${getRevisionToUninstall(facts)?.revision ?? '?'} uninstalled`
-			: `deletes ${recordCount === 1 ? 'the release record' : `all ${recordCount} release records`}`,
-	]);
+	return joinWithAnd(
+		compact([
+			!isAlreadyUninstalled(facts) &&
+				(deletedCount === 0 ? 'deletes no resources' : `deletes ${formatCount(deletedCount, 'resource')}`),
+			hookCount > 0 && `runs ${formatCount(hookCount, 'hook')}`,
+			facts.keepHistory
+				? `marks revision ${getLastRevision(facts.history)?.revision ?? '?'} uninstalled`
+				: `deletes ${recordCount === 1 ? 'the release record' : `all ${recordCount} release records`}`,
+		]),
+	);
 };
 
 const describeUninstallRecovery = ({keepHistory, history}: UninstallFacts): string => {
@@ -195,30 +159,23 @@ const buildUninstallSteps = (
 };
 
 export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
-	const {history, acknowledge, policy, keepHistory} = facts;
+	const {history, policy, keepHistory} = facts;
 	const objects = planUninstallResources(facts);
 	const consequences = predictUninstallConsequences(facts, objects);
-	const hooks = listUninstallHooks(facts).map(({event, hook}) => formatHookLabel(event, hook));
-	return {
-		...buildBasePlan('uninstall', history.release, facts, {
-			reasons: findUninstallBlockers(facts, objects).map(blocker => toPlanBlocker(blocker, acknowledge)),
-			steps: buildUninstallSteps(facts, objects, hooks.length),
-			objects,
-			consequences,
-		}),
-		warnings: toConsequenceWarnings(consequences),
+	const hooks = listUninstallHooks(facts);
+	const plan = buildBasePlan('uninstall', facts, {
 		from: history.helmView.last,
-		to: null,
+		blockers: uninstallChecks.flatMap(check => check(facts, objects)),
+		steps: buildUninstallSteps(facts, objects, hooks.length),
+		objects,
+		consequences,
 		hooks,
 		prunes: keepHistory
 			? []
 			: history.revisions
 					.filter(({record}) => record.decoded?.ok !== false)
 					.map(({record, revision, status}) => ({name: record.object.name, revision, status})),
-		method: null,
-		images: [],
-		policy,
-		keepHistory,
-		notes: [...buildUninstallNotes(facts, objects), ...toConsequenceNotes(consequences)],
-	};
+		notes: buildUninstallNotes(facts, objects),
+	});
+	return {...plan, to: null, policy, keepHistory};
 };

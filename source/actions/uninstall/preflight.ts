@@ -1,6 +1,8 @@
 import {getUninstallPolicy} from '../../manifest/objects.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
-import {joinWithAnd} from '../../shared/format.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {joinWithAnd, compact} from '../../shared/format.ts';
+import {quoteTriageCommand} from '../plan/commands.ts';
 import {checkTargetNamespace} from '../preflight/flux.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
@@ -12,14 +14,14 @@ import {
 	checkUninstallInProgress,
 } from '../preflight/environment.ts';
 import {checkExistingHookResource, type HookExecution} from '../preflight/hook-objects.ts';
-import {checkKindsServed, checkManifestSyntax, type ManifestGroup} from '../preflight/manifest.ts';
+import {type ManifestGroup, checkManifests} from '../preflight/manifest.ts';
 import {
 	checkLatestRecord,
 	checkMisplacedRecords,
 	checkRollbackArguments,
 	checkRollbackRecordInfo,
 } from '../preflight/records.ts';
-import {checkFailedHooks} from '../preflight/resources.ts';
+import {checkFailedHooks, checkUnownedDeletions} from '../preflight/resources.ts';
 import {checkOrderPreserved} from '../preflight/sequencing.ts';
 import {findNewestRecord} from '../preflight/apply-facts.ts';
 import {checkUnhandledFinalizers} from './finalizers.ts';
@@ -29,9 +31,9 @@ import {
 	checkUninstallDataLoss,
 	checkUninstallPermissions,
 	checkUninstallResourcesReadable,
-	checkUnownedUninstallDeletions,
+	suggestKeepPolicy,
 } from './resource-checks.ts';
-import {getReleaseToUninstall, getRevisionToUninstall, isAlreadyUninstalled, type UninstallFacts} from './types.ts';
+import {isAlreadyUninstalled, type UninstallFacts} from './types.ts';
 
 /** If Helm cannot decode the latest record, it leaves that record and any resources that only that revision created. */
 const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Blocker[] => {
@@ -41,7 +43,6 @@ const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Block
 			{
 				code: 'target-missing',
 				message: `${history.release.name} has no Helm 3 or Helm 4 release records, so there is nothing to uninstall.`,
-				object: null,
 			},
 		];
 	}
@@ -61,17 +62,17 @@ const checkUninstallRecordReadable = ({history}: UninstallFacts): readonly Block
  * 3.22.0 and 4.3.1).
  */
 const checkAlreadyUninstalled = (facts: UninstallFacts): readonly Blocker[] =>
-	getRevisionToUninstall(facts)?.status === 'uninstalled' && facts.keepHistory
+	getLastRevision(facts.history)?.status === 'uninstalled' && facts.keepHistory
 		? [
 				{
 					code: 'already-uninstalled',
 					message: 'The release is already uninstalled. Omit --keep-history to delete its remaining records.',
-					object: null,
 				},
 			]
 		: [];
 
-const checkDependentReleases = ({dependents}: Pick<UninstallFacts, 'dependents'>): readonly Blocker[] => {
+const checkDependentReleases = (facts: UninstallFacts): readonly Blocker[] => {
+	const {dependents} = facts;
 	if (dependents.length === 0) {
 		return [];
 	}
@@ -81,17 +82,13 @@ const checkDependentReleases = ({dependents}: Pick<UninstallFacts, 'dependents'>
 	return [
 		{
 			code: 'still-needed',
-			message: [
+			message: compact([
 				`${joinWithAnd(names)} ${names.length === 1 ? 'depends' : 'depend'} on this release according ` +
 					'to the config file and will stay installed.',
-				...(unverified.length === 0
-					? []
-					: [
-							`Could not check whether ${joinWithAnd(unverified)} ${unverified.length === 1 ? 'is' : 'are'} installed.`,
-						]),
-				'To uninstall dependents too, use `helm-triage group uninstall` with --with-dependents.',
-			].join(' '),
-			object: null,
+				unverified.length > 0 &&
+					`Could not check whether ${joinWithAnd(unverified)} ${unverified.length === 1 ? 'is' : 'are'} installed.`,
+				`To uninstall dependents too, use ${quoteTriageCommand(facts, 'group uninstall')} with --with-dependents.`,
+			]).join(' '),
 		},
 	];
 };
@@ -109,50 +106,35 @@ const listUninstallManifests = (facts: UninstallFacts): readonly ManifestGroup[]
 		return [];
 	}
 
-	const storedHooks = getReleaseToUninstall(facts)?.hooks ?? [];
-	const revision = getRevisionToUninstall(facts)?.revision ?? null;
-	return [
+	const revision = getLastRevision(facts.history)?.revision ?? null;
+	return compact([
 		{
 			where: `the manifest of revision ${revision ?? '?'}`,
 			revision,
 			documents: facts.documents.filter(document => isLoadedOnUninstall(document)),
 			effect: uninstallLoadFailureEffect,
 		},
-		...(facts.policy.noHooks.value
-			? []
-			: [
-					{
-						where: 'a hook',
-						revision,
-						documents: facts.hooks
-							.filter(
-								({index}) => storedHooks[index] !== undefined && isUninstallHook(storedHooks[index]),
-							)
-							.flatMap(({documents}) => documents),
-						effect: 'Helm would fail before deleting anything; use --no-hooks to skip hooks',
-					},
-				]),
-	];
+		!facts.policy.noHooks.value && {
+			where: 'a hook',
+			revision,
+			documents: facts.hooks.flatMap(({hook, documents}) => (isUninstallHook(hook) ? documents : [])),
+			effect: 'Helm would fail before deleting anything; use --no-hooks to skip hooks',
+		},
+	]);
 };
 
 /**
- * If the cluster does not serve a kind, Helm cannot load the manifest and deletes nothing (verified on Helm 3.22.0 and
- * 4.3.1 with a cold discovery cache).
+ * With a kind that is not served or an invalid document, Helm cannot load the manifest and deletes nothing (verified on
+ * Helm 3.22.0 and 4.3.1 with a cold discovery cache).
  */
-const checkUninstallKinds = (facts: UninstallFacts): readonly Blocker[] =>
-	checkKindsServed(
-		facts,
-		listUninstallManifests(facts),
-		`If the manifest uses a removed API, ${uninstallLoadFailureEffect}`,
-	);
-
-/** An invalid document fails the uninstall in the same way as a removed API. */
-const checkUninstallManifests = (facts: UninstallFacts): readonly Blocker[] =>
-	checkManifestSyntax(listUninstallManifests(facts));
+function checkUninstallManifests(facts: UninstallFacts): readonly Blocker[] {
+	const groups = listUninstallManifests(facts);
+	return checkManifests(facts, groups, `If the manifest uses a removed API, ${uninstallLoadFailureEffect}`);
+}
 
 const checkFailedUninstallHooks = (facts: UninstallFacts): readonly Blocker[] =>
 	checkFailedHooks(
-		getRevisionToUninstall(facts)?.status === 'uninstalling' ? listUninstallHooks(facts) : [],
+		getLastRevision(facts.history)?.status === 'uninstalling' ? listUninstallHooks(facts) : [],
 		'uninstall',
 		'If it fails, nothing is deleted and the release stays uninstalling. ' +
 			'--no-hooks skips hooks, including any backup or cleanup they perform.',
@@ -181,7 +163,7 @@ const checkLeftoverUninstallHooks = (facts: UninstallFacts): readonly Blocker[] 
 type UninstallCheck = (facts: UninstallFacts, objects: readonly PlannedObject[]) => readonly Blocker[];
 
 /** In display order: hard blockers first, then those that the user can acknowledge. */
-const uninstallChecks: readonly UninstallCheck[] = [
+export const uninstallChecks: readonly UninstallCheck[] = [
 	checkRollbackArguments,
 	checkUninstallRecordReadable,
 	checkTargetNamespace,
@@ -192,9 +174,9 @@ const uninstallChecks: readonly UninstallCheck[] = [
 	checkUninstallInProgress,
 	checkManagedByOtherTool,
 	checkDependentReleases,
-	checkUninstallKinds,
 	checkUninstallManifests,
-	checkUnownedUninstallDeletions,
+	(facts, objects) =>
+		checkUnownedDeletions(facts, objects, `Helm 4.3 and later leave it. ${suggestKeepPolicy(facts)}`),
 	checkUninstallPermissions,
 	checkUninstallDataLoss,
 	checkUnhandledFinalizers,
@@ -206,6 +188,3 @@ const uninstallChecks: readonly UninstallCheck[] = [
 	facts => checkOrderPreserved(facts, 'uninstall'),
 	checkHelmSupported,
 ];
-
-export const findUninstallBlockers: UninstallCheck = (facts, objects) =>
-	uninstallChecks.flatMap(check => check(facts, objects));

@@ -1,25 +1,26 @@
 import {collectRelated} from '../../consequences/collect.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
-import type {ManifestObject} from '../../manifest/objects.ts';
 import {getRecordReleaseName} from '../../release/history/identity.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {formatCount} from '../../shared/format.ts';
-import type {JsonValue} from '../../shared/json.ts';
 import {createProgressStep, drainSteps, type ProgressStep} from '../../shared/progress.ts';
 import {notRequested, toKnown, toUnknown} from '../../shared/result.ts';
+import {keepLast} from '../plan/context.ts';
+import type {PlannedObject} from '../plan/types.ts';
 import {dryRunExistingHooks, readResourcesByAddress} from '../preflight/collect.ts';
 import {listThirdPartyFinalizers, type ControllerSearchResult} from '../preflight/finalizer-controller.ts';
 import {findMissingHelmPermissions} from '../preflight/permissions.ts';
+import {selectDeleted} from '../preflight/resources.ts';
 import {findFinalizerController} from '../repair/collect.ts';
 import {
 	getUninstallHookMethod,
 	listChartCrds,
 	listRetainedUninstallHooks,
-	listUninstallHooks,
 	listUninstallResources,
 	planUninstallResources,
 	predictUninstallConsequences,
 	resolveHookResources,
+	listRunningHookResources,
 } from './objects.ts';
 import {getFinalizerKey, getReleaseToUninstall, type UninstallFacts} from './types.ts';
 
@@ -54,11 +55,6 @@ const listOtherReleasesInNamespace = async (
 	return names.filter(name => name !== release.name || namespace !== release.namespace).toSorted();
 };
 
-const getKnownLiveResource = (live: UninstallFacts['live'], address: string): JsonValue => {
-	const found = live.get(address);
-	return found?.known === true ? found.value : null;
-};
-
 type CascadeFacts = Pick<UninstallFacts, 'related' | 'releasesIn' | 'controllers'>;
 
 /**
@@ -67,17 +63,15 @@ type CascadeFacts = Pick<UninstallFacts, 'related' | 'releasesIn' | 'controllers
  */
 const findFinalizerControllers = async (
 	cluster: Cluster,
-	objects: readonly ManifestObject[],
-	live: UninstallFacts['live'],
+	objects: readonly PlannedObject[],
 	signal: AbortSignal,
 ): Promise<UninstallFacts['controllers']> => {
 	const controllers = new Map<string, ControllerSearchResult>();
-	for (const {address} of objects) {
-		const value = getKnownLiveResource(live, address);
-		for (const {name} of listThirdPartyFinalizers(value)) {
+	for (const {address, live} of objects) {
+		for (const {name} of listThirdPartyFinalizers(live)) {
 			controllers.set(
 				getFinalizerKey(address, name),
-				await findFinalizerController(cluster, {live: value}, name, signal),
+				await findFinalizerController(cluster, {live}, name, signal),
 			);
 		}
 	}
@@ -92,13 +86,14 @@ const findFinalizerControllers = async (
 const readCascadeFacts = async (
 	cachedSession: CachedSession,
 	facts: UninstallFacts,
-	resourcesToDelete: readonly ManifestObject[],
 	signal: AbortSignal,
 ): Promise<CascadeFacts> => {
 	const cluster = cachedSession.cluster!;
 	const objects = planUninstallResources(facts);
 	const releasesByNamespace = new Map<string, readonly string[] | null>();
-	const namespaces = resourcesToDelete.filter(({kind, apiVersion}) => kind === 'Namespace' && apiVersion === 'v1');
+	const namespaces = selectDeleted(objects).filter(
+		({kind, apiVersion}) => kind === 'Namespace' && apiVersion === 'v1',
+	);
 	for (const {name} of namespaces) {
 		releasesByNamespace.set(name, await listOtherReleasesInNamespace(cachedSession, name, facts, signal));
 	}
@@ -110,7 +105,7 @@ const readCascadeFacts = async (
 			signal,
 		),
 		releasesIn: releasesByNamespace,
-		controllers: await findFinalizerControllers(cluster, resourcesToDelete, facts.live, signal),
+		controllers: await findFinalizerControllers(cluster, selectDeleted(objects), signal),
 	};
 };
 
@@ -126,11 +121,12 @@ export async function* collectUninstallFacts(
 	const {cluster, redactor, backend} = cachedSession;
 	yield createProgressStep('reading the manifest');
 	const release = getReleaseToUninstall(baseFacts);
-	const releaseHooks = release?.hooks ?? [];
-	const hooks: Array<UninstallFacts['hooks'][number]> = [];
-	for (const [index, {manifest}] of releaseHooks.entries()) {
-		hooks.push({index, documents: await cachedSession.documents(manifest, signal)});
-	}
+	const hooks = await Promise.all(
+		(release?.hooks ?? []).map(async hook => ({
+			hook,
+			documents: await cachedSession.documents(hook.manifest, signal),
+		})),
+	);
 
 	const manifests = {
 		documents: await cachedSession.documents(release?.manifest ?? '', signal),
@@ -146,29 +142,20 @@ export async function* collectUninstallFacts(
 	const served: UninstallFacts['served'] = discovery.ok ? toKnown(discovery.value) : toUnknown(discovery.problem);
 	const manifestFacts: UninstallFacts = {...baseFacts, ...emptyUninstallClusterFacts, ...manifests, served};
 	const objects = listUninstallResources(manifestFacts);
-	const hookObjects = resolveHookResources(manifestFacts).flatMap(({hook, objects: resolved}) =>
-		resolved.map(object => ({object, hook})),
-	);
+	const hookObjects = resolveHookResources(manifestFacts).flatMap(hook => hook.objects);
 	yield createProgressStep(`reading ${formatCount(objects.length + hookObjects.length, 'live resource')}`);
-	const resourcesByAddress = new Map(
-		[...objects, ...hookObjects.map(({object}) => object)].map(object => [object.address, object]),
-	);
-	const live = await readResourcesByAddress(resourcesByAddress.values().toArray(), cluster, redactor, signal);
+	const all = keepLast([...objects, ...hookObjects], ({address}) => address);
+	const live = await readResourcesByAddress(all, cluster, redactor, signal);
 	const liveFacts = {...manifestFacts, live};
-	const deletions = planUninstallResources(liveFacts).filter(({change}) => change === 'delete');
-	const addresses = new Set(deletions.map(({address}) => address));
-	const resourcesToDelete = objects.filter(({address}) => addresses.has(address));
+	const deletions = selectDeleted(planUninstallResources(liveFacts));
 	if (backend === 'folder') {
-		return {...liveFacts, ...(await readCascadeFacts(cachedSession, liveFacts, resourcesToDelete, signal))};
+		return {...liveFacts, ...(await readCascadeFacts(cachedSession, liveFacts, signal))};
 	}
 
-	const running = new Set(listUninstallHooks(liveFacts).map(({hook}) => hook));
-	const created = hookObjects
-		.filter(({hook}) => running.has(hook))
-		.map(({object}) => ({...object, change: 'create' as const}));
+	const created = listRunningHookResources(liveFacts).map(object => ({...object, change: 'create' as const}));
 	yield createProgressStep('checking permissions and cascading deletions');
 	const [cascadeFacts, hookDryRuns, denied] = await Promise.all([
-		readCascadeFacts(cachedSession, liveFacts, resourcesToDelete, signal),
+		readCascadeFacts(cachedSession, liveFacts, signal),
 		getUninstallHookMethod(liveFacts) === 'ssa'
 			? dryRunExistingHooks(
 					cluster,

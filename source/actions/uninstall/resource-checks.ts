@@ -1,15 +1,16 @@
 import {parseResourceAddress} from '../../manifest/address.ts';
 import {joinWithAnd} from '../../shared/format.ts';
+import {quoteTriageCommand} from '../plan/commands.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {isDenied} from '../plan/context.ts';
-import {checkRecordPermission, checkUnownedDeletions, selectDeleted} from '../preflight/resources.ts';
+import {checkRecordPermission, selectDeleted, checkResourcesRead} from '../preflight/resources.ts';
 import {listUninstallHooks, predictUninstallConsequences} from './objects.ts';
 import {skipsUnownedResources, type UninstallFacts} from './types.ts';
 
-const storedKeepPolicyHint =
-	'To keep it, add helm.sh/resource-policy: keep to the stored manifest with `helm-triage repair`; ' +
+export const suggestKeepPolicy = (facts: UninstallFacts): string =>
+	`To keep it, add helm.sh/resource-policy: keep to the stored manifest with ${quoteTriageCommand(facts, 'repair')}; ` +
 	'an uninstall ignores the live annotation.';
 
 const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: string): string => {
@@ -22,44 +23,27 @@ const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: st
 };
 
 export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] =>
-	toConsequenceBlockers(predictUninstallConsequences(facts, objects), ({code, message, object}) => {
+	toConsequenceBlockers(predictUninstallConsequences(facts, objects), ({code, message, object = null}) => {
 		const releases =
 			code === 'loses-namespace' ? describeReleasesIn(facts, parseResourceAddress(object!).name) : '';
-		return {code, message: `${message}${releases} ${storedKeepPolicyHint}`, object};
+		return {code, message: `${message}${releases} ${suggestKeepPolicy(facts)}`, object};
 	});
 
-export const checkUnownedUninstallDeletions = (
-	facts: UninstallFacts,
-	objects: readonly PlannedObject[],
-): readonly Blocker[] => checkUnownedDeletions(facts, objects, `Helm 4.3 and later leave it. ${storedKeepPolicyHint}`);
-
 /** Helm 4.3 reads each resource first and skips those it cannot read. Older versions delete by name. */
-export const checkUninstallResourcesReadable = (
+export function checkUninstallResourcesReadable(
 	facts: UninstallFacts,
 	objects: readonly PlannedObject[],
-): readonly Blocker[] =>
-	facts.backend === 'folder'
-		? []
-		: selectDeleted(objects).flatMap(({address}): Blocker[] => {
-				const found = facts.live.get(address);
-				if (found === undefined || found.known) {
-					return [];
-				}
-
-				const impact = skipsUnownedResources(facts)
-					? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.'
-					: 'Helm deletes it by name regardless of its owner.';
-				return [
-					{
-						code: 'object-unread',
-						...(found.why === 'forbidden' && {subcode: 'permission'}),
-						message:
-							`${found.why === 'forbidden' ? `You lack permission to ${found.verb ?? 'read it'}, so the resource's owner and finalizers are unknown.` : 'The resource could not be read, so its owner and finalizers are unknown.'} ` +
-							impact,
-						object: address,
-					},
-				];
-			});
+): readonly Blocker[] {
+	const addresses = selectDeleted(objects).map(({address}) => address);
+	const impact = skipsUnownedResources(facts)
+		? 'Helm uses your credentials, skips resources that it cannot read and still deletes the release records.'
+		: 'Helm deletes it by name regardless of its owner.';
+	return checkResourcesRead(facts, addresses, ({why, verb = 'read it'}) =>
+		why === 'forbidden'
+			? `You lack permission to ${verb}, so the resource's owner and finalizers are unknown. ${impact}`
+			: `The resource could not be read, so its owner and finalizers are unknown. ${impact}`,
+	);
+}
 
 const checkUninstallRecordPermissions = (facts: UninstallFacts): readonly Blocker[] =>
 	facts.keepHistory

@@ -1,7 +1,9 @@
+import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
+import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
+import {formatReleaseArgument, quoteTriageCommand} from '../plan/commands.ts';
 import {checkTargetNamespace} from '../preflight/flux.ts';
 import {createCheckStep, createHistoryBackupStep, watchStep} from '../plan/build.ts';
 import type {PlanStep} from '../plan/types.ts';
@@ -11,7 +13,7 @@ import {checkMisplacedRecords} from '../preflight/records.ts';
 import {buildUnlockPatch} from '../unlock/plan.ts';
 import {buildStatusPatch, buildWritePlan, createWriteStep} from '../plan/writes.ts';
 import {listUninstallResources, planUninstallResources} from './objects.ts';
-import {getReleaseToUninstall, getRevisionToUninstall, type CancelUninstallPlan, type UninstallFacts} from './types.ts';
+import {getReleaseToUninstall, type CancelUninstallPlan, type UninstallFacts} from './types.ts';
 
 /**
  * Lists deleted, terminating and unreadable resources. If there are any, editing the record is not enough to cancel the
@@ -35,10 +37,7 @@ const listUnavailableResources = (facts: UninstallFacts): readonly string[] =>
 const maxListedUnavailableResources = 10;
 
 const findCancelUninstallBlockers = (facts: UninstallFacts, last: Revision | null): readonly Blocker[] => {
-	const {
-		history: {release},
-		cluster,
-	} = facts;
+	const {release} = facts;
 	if (last?.status !== 'uninstalling') {
 		return [
 			{
@@ -54,28 +53,22 @@ const findCancelUninstallBlockers = (facts: UninstallFacts, last: Revision | nul
 	}
 
 	const unavailable = listUnavailableResources(facts);
-	const name = `${release.namespace ?? cluster.namespace}/${release.name}`;
-	return [
-		...(unavailable.length === 0
-			? []
-			: [
-					{
-						code: 'objects-gone' as const,
-						message:
-							`${formatCount(unavailable.length, 'resource')} of revision ${last.revision} ` +
-							`${unavailable.length === 1 ? 'is' : 'are'} unavailable: ` +
-							unavailable.slice(0, maxListedUnavailableResources).join('; ') +
-							`${unavailable.length > maxListedUnavailableResources ? ` and ${unavailable.length - maxListedUnavailableResources} more` : ''}. ` +
-							`Recreate missing resources with \`helm-triage rollback ${name} ${last.revision}\`; ` +
-							'data in deleted PVCs is not recovered.',
-						object: null,
-					},
-				]),
+	return compact([
+		unavailable.length > 0 && {
+			code: 'objects-gone' as const,
+			message:
+				`${formatCount(unavailable.length, 'resource')} of revision ${last.revision} ` +
+				`${unavailable.length === 1 ? 'is' : 'are'} unavailable: ` +
+				unavailable.slice(0, maxListedUnavailableResources).join('; ') +
+				`${unavailable.length > maxListedUnavailableResources ? ` and ${unavailable.length - maxListedUnavailableResources} more` : ''}. ` +
+				`Recreate missing resources with ${quoteTriageCommand(facts, `rollback ${formatReleaseArgument(facts)} ${last.revision}`)}; ` +
+				'data in deleted PVCs is not recovered.',
+		},
 		...checkMisplacedRecords(facts),
 		...checkTargetNamespace(facts),
 		...checkUninstallInProgress(facts),
 		...checkManagedByOtherTool(facts),
-	];
+	]);
 };
 
 /**
@@ -122,12 +115,9 @@ const buildCancelUninstallSteps = (facts: UninstallFacts, last: Revision): reado
  * Builds a plan that cancels an interrupted uninstall by editing the latest record. All resources must still exist.
  */
 export const buildCancelUninstallPlan = (facts: UninstallFacts): CancelUninstallPlan => {
-	const last = getRevisionToUninstall(facts);
+	const last = getLastRevision(facts.history);
 	const ownedByOthers = planUninstallResources(facts)
-		.filter(
-			({owner, live}) =>
-				live !== null && owner !== null && owner !== `${facts.cluster.namespace}/${facts.history.release.name}`,
-		)
+		.filter(({owner}) => owner !== null && owner !== `${facts.cluster.namespace}/${facts.release.name}`)
 		.map(({address, owner}) => `${address} (${owner!})`);
 	return {
 		...buildWritePlan('uninstall', facts, {

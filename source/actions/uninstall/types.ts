@@ -1,9 +1,8 @@
 import type {Policy} from '../../config/policy.ts';
 import {isHelmAtLeast} from '../../helm/command.ts';
-import type {Release} from '../../helm/types.ts';
+import type {Release, Hook} from '../../helm/types.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import type {Revision} from '../../release/history/types.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {NamespaceState} from '../../triage/queries.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';
@@ -16,8 +15,8 @@ import type {ControllerSearchResult} from '../preflight/finalizer-controller.ts'
 export type UninstallFacts = HelmFacts & {
 	/** The manifest of the latest revision that Helm can read. */
 	readonly documents: readonly ManifestDocument[];
-	/** That revision's hook manifests, each with its index in the record. */
-	readonly hooks: ReadonlyArray<{readonly index: number; readonly documents: readonly ManifestDocument[]}>;
+	/** That revision's hooks, each with its documents. */
+	readonly hooks: ReadonlyArray<{readonly hook: Hook; readonly documents: readonly ManifestDocument[]}>;
 	/** Names of the CRDs in the chart's `crds/` directory, which an uninstall never deletes. */
 	readonly crds: readonly string[];
 	/**
@@ -41,20 +40,16 @@ export type DependentRelease = {readonly release: string; readonly seen: boolean
 
 export const getFinalizerKey = (address: string, finalizer: string): string => `${address} ${finalizer}`;
 
-/** Helm uninstalls the latest revision that it can decode. */
-export const getRevisionToUninstall = ({history}: Pick<UninstallFacts, 'history'>): Revision | null =>
-	getLastRevision(history);
-
-/** Returns null if the record could not be read. */
+/** Helm uninstalls the latest revision that it can decode. Returns null if the record could not be read. */
 export const getReleaseToUninstall = (facts: Pick<UninstallFacts, 'history'>): Release | null =>
-	getRevisionToUninstall(facts)?.record.decoded?.release ?? null;
+	getLastRevision(facts.history)?.record.decoded?.release ?? null;
 
 /**
  * For a release already uninstalled with `--keep-history`, Helm deletes no resources and runs no hooks (verified on
  * Helm 3.22.0 and 4.3.1).
  */
 export const isAlreadyUninstalled = (facts: Pick<UninstallFacts, 'history'>): boolean =>
-	getRevisionToUninstall(facts)?.status === 'uninstalled';
+	getLastRevision(facts.history)?.status === 'uninstalled';
 
 /**
  * Helm 4.3 and later check ownership before deleting a resource (verified on 4.3.1; 3.22.0 deletes by name). Without a

@@ -47,13 +47,8 @@ export async function* planUnlock(
 
 	const {facts, history} = read.value;
 	const {lock, owners, gitops, clientDead} = facts;
-	const unlockFacts = {lock, owners, gitops, clientDead, strategy, against: findUnlockObjection(facts, strategy)};
-	return planWrites(
-		session,
-		{history, acknowledge},
-		context => buildUnlockPlan({...context, ...unlockFacts}),
-		signal,
-	);
+	const known = {lock, owners, gitops, clientDead, strategy, against: findUnlockObjection(facts, strategy)};
+	return planWrites(session, {history, acknowledge}, context => buildUnlockPlan({...context, ...known}), signal);
 }
 
 export const executeUnlock = createWriteExecutor(planUnlock);

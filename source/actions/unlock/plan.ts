@@ -1,9 +1,9 @@
 import type {UnlockStrategy} from '../../helm/command.ts';
 import {findRecordToRemove, getLastRevision, isMarkedDeployed} from '../../release/history/revisions.ts';
 import {isPending, parseDescription} from '../../release/history/status.ts';
-import type {History, Lock, Revision} from '../../release/history/types.ts';
+import type {History, Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import type {ExternalOwner} from '../../triage/owners.ts';
+import {compact, formatRecordLabel} from '../../shared/format.ts';
 import {
 	buildClientDeadNotes,
 	buildClusterIdentityNotes,
@@ -12,6 +12,7 @@ import {
 	createHistoryBackupStep,
 	watchStep,
 } from '../plan/build.ts';
+import type {HelmContext} from '../plan/context.ts';
 import type {Plan, PlanStep} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {checkActiveLock, checkManagedByOtherTool} from '../preflight/environment.ts';
@@ -22,18 +23,15 @@ import {
 	checkRecordSizes,
 	createWriteStep,
 	type WritePlanContext,
+	createSupersedeStep,
 } from '../plan/writes.ts';
 
-/** The inputs to an unlock plan. */
-export type UnlockFacts = WritePlanContext & {
-	readonly lock: Lock | null;
-	/** The reason given with `--client-dead` to assert that the Helm client holding the lock has exited. */
-	readonly clientDead: string | null;
-	readonly owners: readonly ExternalOwner[];
-	readonly strategy: UnlockStrategy;
-	/** Why the diagnosis advises against this strategy, or null if it does not. */
-	readonly against: string | null;
-};
+export type UnlockFacts = WritePlanContext &
+	Pick<HelmContext, 'lock' | 'clientDead' | 'owners'> & {
+		readonly strategy: UnlockStrategy;
+		/** Why the diagnosis advises against this strategy, or null if it does not. */
+		readonly against: string | null;
+	};
 
 /**
  * Returns the record to edit or delete. This is the pending record, although the `aside` strategy can also select an
@@ -75,64 +73,48 @@ const isUnlockInterrupted = (history: History, record: Revision): boolean =>
 	record.writer === 'helm-triage' &&
 	findRevisionsToSupersede(history, record).length > 0;
 
-const formatRevisionLabel = ({revision, record}: Revision): string =>
-	revision === null ? record.object.name : `revision ${revision}`;
+const formatRevisionLabel = ({revision, record}: Revision): string => formatRecordLabel(revision, record.object.name);
 
-const unlockEffects: Readonly<Record<UnlockStrategy, (record: Revision) => string>> = {
-	failed: record =>
-		`Helm treats ${formatRevisionLabel(record)} as failed and allows upgrades again; live resources do not change`,
-	deployed: record =>
-		`Helm treats ${formatRevisionLabel(record)} as the current revision; live resources do not change`,
-	aside: record => `Helm continues without ${formatRevisionLabel(record)}; live resources do not change`,
-};
-
-const unlockTitles: Readonly<Record<UnlockStrategy, (record: Revision) => string>> = {
-	failed: record => `mark ${formatRevisionLabel(record)} failed (payload and label)`,
-	deployed: record => `mark ${formatRevisionLabel(record)} deployed (payload and label)`,
-	aside: record => `delete the release record of ${formatRevisionLabel(record)}`,
-};
-
-const buildSupersedeSteps = (history: History, record: Revision): readonly PlanStep[] =>
-	findRevisionsToSupersede(history, record).map(old =>
-		createWriteStep(buildStatusPatch(old, 'superseded', old.record.decoded?.release?.description ?? null), {
-			title: `mark ${formatRevisionLabel(old)} superseded (payload and label)`,
-			effect: `${formatRevisionLabel(record)} becomes the only deployed revision`,
-		}),
-	);
+const describeUnlock = (revision: string): Record<UnlockStrategy, Record<'title' | 'effect' | 'check', string>> => ({
+	failed: {
+		title: `mark ${revision} failed (payload and label)`,
+		effect: `Helm treats ${revision} as failed and allows upgrades again; live resources do not change`,
+		check: `check that ${revision} is failed and the release is unlocked`,
+	},
+	deployed: {
+		title: `mark ${revision} deployed (payload and label)`,
+		effect: `Helm treats ${revision} as the current revision; live resources do not change`,
+		check: `check that only ${revision} is deployed`,
+	},
+	aside: {
+		title: `delete the release record of ${revision}`,
+		effect: `Helm continues without ${revision}; live resources do not change`,
+		check: `check that ${revision} is deleted and its number is free`,
+	},
+});
 
 /**
  * Marks the new revision deployed before superseding the old one, so that a deployed revision always exists. An
  * interrupted unlock resumes with the remaining writes.
  */
-const buildUnlockWrites = (history: History, record: Revision, strategy: UnlockStrategy): readonly PlanStep[] => {
-	if (strategy === 'deployed' && isUnlockInterrupted(history, record)) {
-		return buildSupersedeSteps(history, record);
-	}
-
-	const first = createWriteStep(
-		strategy === 'aside' ? buildRecordDeletion(record) : buildUnlockPatch(record, strategy),
-		{title: unlockTitles[strategy](record), effect: unlockEffects[strategy](record)},
-	);
-	return strategy === 'deployed' ? [first, ...buildSupersedeSteps(history, record)] : [first];
-};
-
-const unlockCheckTitles: Readonly<Record<UnlockStrategy, (record: Revision) => string>> = {
-	failed: record => `check that ${formatRevisionLabel(record)} is failed and the release is unlocked`,
-	deployed: record => `check that only ${formatRevisionLabel(record)} is deployed`,
-	aside: record => `check that ${formatRevisionLabel(record)} is deleted and its number is free`,
-};
-
-/** Unlocks without running Helm: back up, write, verify, then watch for a late write by the original client. */
-const buildUnlockSteps = (history: History, record: Revision, strategy: UnlockStrategy): readonly PlanStep[] => [
-	createHistoryBackupStep(history),
-	...buildUnlockWrites(history, record, strategy),
-	createCheckStep(unlockCheckTitles[strategy](record), 'all writes have completed'),
-	watchStep,
-];
+function buildUnlockSteps(history: History, record: Revision, strategy: UnlockStrategy): readonly PlanStep[] {
+	const {check, ...description} = describeUnlock(formatRevisionLabel(record))[strategy];
+	const patch = strategy === 'aside' ? buildRecordDeletion(record) : buildUnlockPatch(record, strategy);
+	const superseded = strategy === 'deployed' ? findRevisionsToSupersede(history, record) : [];
+	const effect = `${formatRevisionLabel(record)} becomes the only deployed revision`;
+	const isMarked = strategy === 'deployed' && isUnlockInterrupted(history, record);
+	return compact([
+		createHistoryBackupStep(history),
+		!isMarked && createWriteStep(patch, description),
+		...superseded.map(old => createSupersedeStep(old, formatRevisionLabel(old), effect)),
+		createCheckStep(check, 'all writes have completed'),
+		watchStep,
+	]);
+}
 
 const checkReleaseLocked = ({strategy, history}: UnlockFacts, record: Revision | null): readonly Blocker[] => {
 	if (record === null) {
-		return [{code: 'no-lock', message: `${history.release.name} has no release record to unlock.`, object: null}];
+		return [{code: 'no-lock', message: `${history.release.name} has no release record to unlock.`}];
 	}
 
 	return strategy === 'aside' ||
@@ -150,30 +132,6 @@ const checkReleaseLocked = ({strategy, history}: UnlockFacts, record: Revision |
 			];
 };
 
-/**
- * A Helm client that is still running would overwrite the unlock when it finishes. With `final-write-lost`, the
- * evidence shows that the client has exited.
- */
-const checkClientExited = ({lock, clientDead}: UnlockFacts): readonly Blocker[] =>
-	lock?.verdict === 'final-write-lost' ? [] : checkActiveLock({lock, clientDead});
-
-const checkUnlockStrategy = ({against: objection}: UnlockFacts): readonly Blocker[] =>
-	objection === null ? [] : [{code: 'way-not-fit', message: objection, object: null}];
-
-/** Returns the blockers in display order. */
-const findUnlockBlockers = (
-	facts: UnlockFacts,
-	record: Revision | null,
-	steps: readonly PlanStep[],
-): readonly Blocker[] => [
-	...checkReleaseLocked(facts, record),
-	...checkClientExited(facts),
-	...checkManagedByOtherTool(facts),
-	...checkUnlockStrategy(facts),
-	...checkRecordSizes(steps, facts.history.revisions),
-];
-
-/** A plan that unlocks a release by editing its records without running Helm. */
 export type UnlockPlan = Plan & {readonly action: 'unlock'};
 
 /**
@@ -191,25 +149,34 @@ const describeLeftoverFields = ({helmView, revisions}: UnlockFacts['history']): 
 			];
 };
 
-const buildUnlockNotes = ({history, strategy, ...facts}: UnlockFacts): readonly string[] => [
-	...buildClientDeadNotes(facts),
-	...(strategy === 'failed' ? describeLeftoverFields(history) : []),
-	...(strategy === 'failed' && history.helmView.deployed === null
-		? ['No revision is deployed: the next upgrade starts from the failed one.']
-		: []),
-	...buildResumeNotes(facts.owners),
-	...buildClusterIdentityNotes(facts),
-];
-
-/** Builds an unlock plan that lists every release record field to be written. */
-export const buildUnlockPlan = (facts: UnlockFacts): UnlockPlan => {
+const buildUnlockNotes = (facts: UnlockFacts): readonly string[] => {
 	const {history, strategy} = facts;
+	return compact([
+		...buildClientDeadNotes(facts),
+		...(strategy === 'failed' ? describeLeftoverFields(history) : []),
+		strategy === 'failed' &&
+			history.helmView.deployed === null &&
+			'No revision is deployed: the next upgrade starts from the failed one.',
+		...buildResumeNotes(facts.owners),
+		...buildClusterIdentityNotes(facts),
+	]);
+};
+
+export const buildUnlockPlan = (facts: UnlockFacts): UnlockPlan => {
+	const {history, strategy, lock, against} = facts;
 	const record = findRecordToUnlock(history, strategy);
 	const steps = record === null ? [] : buildUnlockSteps(history, record, strategy);
 	return buildWritePlan('unlock', facts, {
 		from: record?.revision ?? null,
 		steps,
-		blockers: findUnlockBlockers(facts, record, steps),
+		blockers: compact([
+			...checkReleaseLocked(facts, record),
+			// A running client would overwrite the unlock. With `final-write-lost`, the evidence shows that it has exited.
+			...(lock?.verdict === 'final-write-lost' ? [] : checkActiveLock(facts)),
+			...checkManagedByOtherTool(facts),
+			against !== null && {code: 'way-not-fit', message: against},
+			...checkRecordSizes(steps, history.revisions),
+		]),
 		notes: buildUnlockNotes(facts),
 	});
 };

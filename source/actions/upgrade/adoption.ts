@@ -4,6 +4,7 @@ import {buildJsonPatch, type ObjectPatch} from '../../kubernetes/object-patch.ts
 import type {Cluster} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {CachedSession} from '../../session/types.ts';
+import {compact} from '../../shared/format.ts';
 import {applyJsonPatch} from '../../shared/json-patch.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok, toKnown} from '../../shared/result.ts';
@@ -11,6 +12,7 @@ import {planAdopt} from '../adopt/action.ts';
 import {formatTruncatedList} from '../plan/build.ts';
 import type {Blocker, BlockerCode} from '../plan/blocker.ts';
 import {resolveResources} from '../plan/context.ts';
+import {listResourcePatches} from '../plan/types.ts';
 import type {ApplyFacts} from '../preflight/apply-facts.ts';
 import {checkNamedResources, isNamed} from '../writes/recreate.ts';
 import {noPreparation, type Preparation} from './types.ts';
@@ -71,7 +73,7 @@ export async function* planAdoption(
 	}
 
 	const {steps, reasons, notes} = plan.value;
-	const patches = steps.flatMap(({patch}) => (patch?.subject === 'object' ? [patch] : []));
+	const patches = listResourcePatches({steps});
 	const live = new Map(facts.live);
 	for (const patch of patches) {
 		const found = live.get(patch.object);
@@ -99,13 +101,10 @@ export async function* planAdoption(
 				.filter(({code}) => !ignoredCodes.has(code))
 				.map(({code, message, object}): Blocker => ({code: code as BlockerCode, message, object})),
 		],
-		warnings: [
-			...(patches.length === 0
-				? []
-				: [
-						`Helm overwrites ${adopted}. An uninstall, or a rollback to an earlier revision, can then delete it.`,
-					]),
-		],
+		warnings: compact([
+			patches.length > 0 &&
+				`Helm overwrites ${adopted}. An uninstall, or a rollback to an earlier revision, can then delete it.`,
+		]),
 		notes: reasons.some(({code}) => code === 'owned-by-release') ? notes : [],
 	});
 }

@@ -8,15 +8,13 @@ import {createEmptyHistory} from '../../triage/pipeline.ts';
 import {collectApplyFacts, collectBaseFacts, runPreflight} from '../apply/collect.ts';
 import {collectFactsForPlan, openPlanningSession} from '../plan/facts.ts';
 import type {PlanTarget} from '../plan/types.ts';
-import {finishPlanning} from '../preflight/collect.ts';
+import {finishPlanning, type ReleaseState} from '../preflight/collect.ts';
 import {findWriteBlockers} from '../preflight/permissions.ts';
 import {planAdoption} from './adoption.ts';
 import {withPendingKinds} from './crds.ts';
 import {assembleUpgradePlan} from './plan.ts';
 import {previewUpgrade} from './render.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
-
-type ReleaseState = Parameters<typeof collectBaseFacts>[1];
 
 /** Helm's dry run does not notice a missing namespace. */
 const readNewRelease = async (

@@ -14,14 +14,14 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {prepareForTemplate} from '../../values/chart.ts';
 import {replaceValue} from '../../values/paths.ts';
 import type {Subchart} from '../../values/subcharts.ts';
-import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';
+import {createPlannedResource, summarizeLiveResource, toPlannedField} from '../plan/build.ts';
 import type {PlannedField, PlannedObject, PlanStep, ResourceRejection} from '../plan/types.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {readResourcesByAddress} from '../preflight/collect.ts';
 import {getOwnerName} from '../plan/context.ts';
 import {getApplyMethod, getOperation} from '../preflight/apply-facts.ts';
 import {inferRejectionFromDryRun} from '../preflight/dry-run-result.ts';
-import {buildFieldChange, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
+import {buildFieldChange, buildResourcePatch, createWriteStep, toWriteTarget} from '../plan/writes.ts';
 import {noPreparation, type Preparation, type RenderContext, type UpgradeRequest} from './types.ts';
 
 const isTemplate = (name: string): boolean => /^(?:charts\/[^/]+\/)*templates\//u.test(name);
@@ -92,13 +92,9 @@ const pickWrittenParts = (crd: JsonValue): Mapping => ({
 });
 
 const listChangedFields = (live: JsonValue, wanted: JsonValue): readonly PlannedField[] =>
-	Array.from(compareValues(pickWrittenParts(live), pickWrittenParts(wanted), null), change => ({
-		...change,
-		outcome: 'restored',
-		reason: '',
-		owner: null,
-		taken: false,
-	}));
+	Array.from(compareValues(pickWrittenParts(live), pickWrittenParts(wanted), null), change =>
+		toPlannedField(change, ''),
+	);
 
 /** Returns null if the write may succeed although the dry run did not. */
 function findRejection(result: Result<DryRunApplyResult>, writer: CrdWriter): ResourceRejection | null {
@@ -182,7 +178,7 @@ const listPatchedParts = (live: JsonValue, wanted: JsonValue): readonly ObjectCh
 
 function createCrdStep({live, wanted}: PlannedObject): PlanStep {
 	const name = getLiveObjectName(wanted);
-	const patch = buildResourcePatch(pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''}, []);
+	const patch = buildResourcePatch(toWriteTarget(name, live), []);
 	return live === null
 		? createWriteStep(
 				{...patch, operation: 'create', content: asMapping(wanted)},
@@ -261,7 +257,7 @@ export async function planCrds(
 	if (applyCrds && crds.length === 0) {
 		const message =
 			'This chart has no CRD in crds/. Pass the chart that ships it with --chart, or install its own chart first.';
-		return ok({...noPreparation, blockers: [{code: 'object-missing', message, object: null}]});
+		return ok({...noPreparation, blockers: [{code: 'object-missing', message}]});
 	}
 
 	const live = await readResourcesByAddress(crds, session.cluster!, session.redactor, signal);

@@ -3,12 +3,12 @@ import {getPolicyFlags} from '../../config/policy.ts';
 import {limitItems, shortenAddress} from '../../diff/condense.ts';
 import {inspectHealth} from '../../health/collect.ts';
 import type {Health} from '../../health/types.ts';
-import {readHookDocuments, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
 import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {Session} from '../../session/types.ts';
+import {compact} from '../../shared/format.ts';
 import {isJsonSuperset} from '../../shared/json.ts';
-import {forwardProgress, mapPartials, type AsyncTask} from '../../shared/progress.ts';
+import {forwardProgress, mapPartials, type AsyncTask, neverAborted} from '../../shared/progress.ts';
 import {fail} from '../../shared/result.ts';
 import {listNewRevisions} from '../execute/concurrent-writes.ts';
 import {
@@ -19,8 +19,9 @@ import {
 } from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
 import {formatBlockerWithResource, type Replan} from '../execute/verify.ts';
+import {quoteTriageCommand, quoteTriageSuggestion} from '../plan/commands.ts';
 import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from '../plan/types.ts';
-import {readResourcesByAddress} from '../preflight/collect.ts';
+import {readRevisionResources} from '../preflight/collect.ts';
 import {executeRollback} from '../rollback/action.ts';
 import {planRollback} from '../rollback/collect.ts';
 import {findStoredRelease} from '../preflight/apply-facts.ts';
@@ -78,14 +79,13 @@ const describeSuccess = (outcome: UpgradeOutcome): readonly string[] => {
 	const {plan, after, backup, revision} = outcome;
 	const isAsPreviewed =
 		plan.expectedManifest === null || plan.expectedManifest === findStoredRelease(after!, revision)?.manifest;
-	return [
+	return compact([
 		...describeFinalState(outcome),
-		...(isAsPreviewed
-			? []
-			: ['Warning: the deployed manifest differs from the preview. Review it with `helm-triage diff`.']),
-		...(backup === null || plan.from === null ? [] : [`The previous release records are backed up in ${backup}.`]),
+		!isAsPreviewed &&
+			`Warning: the deployed manifest differs from the preview. Review it with ${quoteTriageCommand(plan, 'diff')}.`,
+		backup !== null && plan.from !== null && `The previous release records are backed up in ${backup}.`,
 		...describeChangesToCommit(plan),
-	];
+	]);
 };
 
 const willRecover = (outcome: UpgradeOutcome): boolean =>
@@ -108,8 +108,7 @@ const upgradeEvaluator: HelmResultEvaluator<UpgradePlan> = {
 			...(willRecover(outcome) ? [] : describeFinalState(outcome)),
 		].join('\n');
 	},
-	failureHint: ({plan: {cluster, release}}) =>
-		`Run \`helm-triage triage ${cluster.namespace}/${release.name}\` for next steps.`,
+	failureHint: ({plan}) => `Run ${quoteTriageSuggestion(plan)} for next steps.`,
 	wasDone: ({plan, revision}) => `The ${plan.action} to revision ${revision} completed`,
 };
 
@@ -134,18 +133,9 @@ async function* captureFailure(session: Session, outcome: UpgradeOutcome): HelmR
 		return outcome;
 	}
 
-	const {signal} = new AbortController();
-	const documents = [
-		...(await readManifestDocuments(release.manifest, signal)),
-		...(await readHookDocuments(release.hooks, signal)),
-	];
-	const objects = resolveManifestObjects(documents, plan.cluster.namespace, null);
-	const live = await readResourcesByAddress(objects, session.cluster, session.redactor, signal);
-	const targets = objects.flatMap(object => {
-		const found = live.get(object.address);
-		return found?.known === true && found.value !== null ? [{...object, live: found.value}] : [];
-	});
-	const inspected = yield* forwardProgress(inspectHealth(session, targets, signal));
+	const scope = {namespace: plan.cluster.namespace, isWanted: () => true};
+	const targets = await readRevisionResources(session, release, scope, neverAborted);
+	const inspected = yield* forwardProgress(inspectHealth(session, targets, neverAborted));
 	const facts = inspected.ok
 		? [
 				...[...inspected.value.health]

@@ -6,30 +6,20 @@ import {buildHelmUpgradeCommand} from '../../helm/command.ts';
 import type {Release} from '../../helm/types.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
 import type {Redactor} from '../../redact/types.ts';
-import {predictPrunedRecords} from '../../release/history/revisions.ts';
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import {readChartCrds} from '../../release/record/chart-files.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
-import {formatCount} from '../../shared/format.ts';
+import {formatCount, compact} from '../../shared/format.ts';
 import {isJsonEqual} from '../../shared/json.ts';
 import {withoutLockFiles} from '../../values/chart.ts';
 import {readStoredValues, replaceValue} from '../../values/paths.ts';
-import {predictApplyConsequences} from '../apply/consequences.ts';
-import {buildApplyNotes, describeRollbackEffect, listPlannedHookLabels} from '../apply/notes.ts';
-import {planRollbackPods} from '../apply/pods.ts';
+import {buildApplyNotes} from '../apply/notes.ts';
+import {predictApply} from '../apply/plan.ts';
 import {planRecreationSteps} from '../apply/recreate.ts';
-import {toPlanBlocker} from '../plan/blocker.ts';
 import {buildBasePlan, createBackupStep, createCheckStep, createHistoryBackupStep, hashJson} from '../plan/build.ts';
-import {toConsequenceNotes, toConsequenceWarnings} from '../plan/consequences.ts';
 import {formatHookLabel, listHooksForEvents} from '../plan/hooks.ts';
 import type {PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
-import {
-	findImageUsage,
-	findStoredRelease,
-	getApplyMethod,
-	getOperation,
-	type ApplyFacts,
-} from '../preflight/apply-facts.ts';
+import {findStoredRelease, getOperation, type ApplyFacts} from '../preflight/apply-facts.ts';
 import {findUpgradeBlockers, getDiffLabel} from './preflight.ts';
 import type {Preparation, UpgradePlan, UpgradePreview, UpgradeRequest} from './types.ts';
 import {listValueChanges} from './values.ts';
@@ -98,17 +88,16 @@ const listRecoveryWarnings = (facts: ApplyFacts, objects: readonly PlannedObject
 	}
 
 	const existing = objects.filter(({live}) => live !== null).length;
-	return [
-		...(facts.policy.wait.value === 'hookOnly'
-			? [`With hookOnly, pods that never become ready do not trigger the ${recovery.kind}.`]
-			: []),
-		...(recovery.kind === 'rollback' && objects.some(({change}) => change === 'recreate')
-			? ['The automatic rollback recreates nothing, so it is blocked if this plan changes an immutable field.']
-			: []),
-		...(recovery.kind === 'uninstall' && existing > 0
-			? [`An uninstall after a failure also deletes ${formatCount(existing, 'existing resource')}.`]
-			: []),
-	];
+	return compact([
+		facts.policy.wait.value === 'hookOnly' &&
+			`With hookOnly, pods that never become ready do not trigger the ${recovery.kind}.`,
+		recovery.kind === 'rollback' &&
+			objects.some(({change}) => change === 'recreate') &&
+			'The automatic rollback recreates nothing, so it is blocked if this plan changes an immutable field.',
+		recovery.kind === 'uninstall' &&
+			existing > 0 &&
+			`An uninstall after a failure also deletes ${formatCount(existing, 'existing resource')}.`,
+	]);
 };
 
 const listWarnings = (
@@ -132,26 +121,23 @@ const listWarnings = (
 		: listHooksForEvents(release, ['pre-install', 'post-install']).filter(
 				({hook}) => !hook.events.some(event => event.endsWith('-upgrade')),
 			);
-	return [
-		...(ignored.length === 0 &&
-		changes.every(({state}) => state === 'equal') &&
-		!isJsonEqual(readStoredValues(stored), inputs.values)
-			? ['The changed values have no effect on the manifest. Check the keys; enabling a subchart needs --chart.']
-			: []),
+	return compact([
+		ignored.length === 0 &&
+			changes.every(({state}) => state === 'equal') &&
+			!isJsonEqual(readStoredValues(stored), inputs.values) &&
+			'The changed values have no effect on the manifest. Check the keys; enabling a subchart needs --chart.',
 		...warn(
 			`Helm does not delete what only revision ${history.helmView.last} created`,
 			orphans.map(orphan => shortenAddress(getDiffLabel(orphan))),
 		),
 		...warn(
 			'The install never completed, and an upgrade does not run its hooks',
-			installHooks.map(({event, hook}) => formatHookLabel(event, hook)),
+			installHooks.map(run => formatHookLabel(run)),
 		),
-		...(applied.objects.length > 0 || readChartCrds(stored) === readChartCrds(release)
-			? []
-			: [
-					"The chart's crds/ directory changed, but Helm does not upgrade CRDs. Add --apply-crds to apply them first.",
-				]),
-	];
+		applied.objects.length === 0 &&
+			readChartCrds(stored) !== readChartCrds(release) &&
+			"The chart's crds/ directory changed, but Helm does not upgrade CRDs. Add --apply-crds to apply them first.",
+	]);
 };
 
 const buildRunStep = (facts: ApplyFacts, {flags}: UpgradePreview, effect: string): PlanStep => {
@@ -165,9 +151,8 @@ const buildRunStep = (facts: ApplyFacts, {flags}: UpgradePreview, effect: string
 		command: buildHelmUpgradeCommand({
 			operation,
 			helm,
+			...cluster,
 			release: release.name,
-			namespace: cluster.namespace,
-			context: cluster.context,
 			flags: [...helmFlags, ...flags],
 			// The rollback deletes the new resources too, but only after their logs have been read.
 			policy: {...policy, cleanupOnFail: policy.cleanupOnFail && recovery === null},
@@ -196,14 +181,7 @@ export const assembleUpgradePlan = (
 	const {history, to, policy} = facts;
 	const from = history.helmView.last;
 	const stored = findStoredRelease(history, from);
-	const pods = planRollbackPods(facts, objects);
-	const consequences = predictApplyConsequences(facts, changes, objects);
-	const hooks = listPlannedHookLabels(facts);
-	const prunes = predictPrunedRecords(history, policy.historyMax.value);
-	const images = findImageUsage(
-		facts.target.map(({value}) => value),
-		facts.running,
-	);
+	const {pods, shared, effect} = predictApply(facts, changes, objects);
 	const recovery = selectRecovery(facts);
 	const checksums = {
 		chart: hashJson(withoutLockFiles(inputs.chart)),
@@ -218,11 +196,7 @@ export const assembleUpgradePlan = (
 					from === null ? createBackupStep('save the plan') : createHistoryBackupStep(history),
 					...preparations.flatMap(part => part.steps),
 					...planRecreationSteps(facts, objects),
-					buildRunStep(
-						facts,
-						preview,
-						describeRollbackEffect(objects, {hooks: hooks.length, prunes: prunes.length}),
-					),
+					buildRunStep(facts, preview, effect),
 					...pods.steps,
 					createCheckStep(
 						`check that revision ${to} is the latest, deployed, and as previewed`,
@@ -234,30 +208,40 @@ export const assembleUpgradePlan = (
 	const blockers = findUpgradeBlockers(facts, preview, changes, objects).filter(
 		({code, object}) => code !== 'ownership-conflict' || prepared.every(other => other.object !== object),
 	);
-	const reasons = [...prepared, ...blockers, ...pods.blockers].map(blocker =>
-		toPlanBlocker(blocker, facts.acknowledge),
-	);
 	const randomlyNamed = new Set(repeated.filter(({state}) => state === 'added').map(({address}) => address));
 	const changesNothing =
 		formatChart(stored) === formatChart(release) && preview.changes.every(({state}) => state === 'equal');
 	const resolvedRequest = {...request, resolved: {values: inputs.values, revision: from}};
+	const plan = buildBasePlan(facts.rendered!.operation, facts, {
+		...shared,
+		steps,
+		checksums,
+		blockers: [...prepared, ...blockers, ...pods.blockers],
+		objects: listed.filter(({address}) => !randomlyNamed.has(address)),
+		warnings: [
+			...preview.warnings,
+			...preparations.flatMap(({warnings}) => warnings),
+			...listWarnings(facts, preview, objects),
+			...listRecoveryWarnings(facts, objects),
+			...pods.warnings,
+		],
+		notes:
+			release === null
+				? ['The chart was not rendered, so there is no preview.']
+				: [
+						`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
+							'VALUES is a private file with ' +
+							(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
+						...preparations.flatMap(({notes}) => notes),
+						...buildApplyNotes(facts, objects, shared.images),
+					],
+	});
 	return {
-		...buildBasePlan(facts.rendered!.operation, facts.release, facts, {
-			reasons,
-			consequences,
-			steps,
-			checksums,
-			objects: listed.filter(({address}) => !randomlyNamed.has(address)),
-		}),
+		...plan,
 		objects: listed,
-		from,
 		to,
-		hooks,
-		prunes,
-		images,
 		policy,
 		inputs,
-		checksums,
 		recovery,
 		resolvedRequest,
 		...(request.edit === true && release !== null && {request: resolvedRequest}),
@@ -272,27 +256,5 @@ export const assembleUpgradePlan = (
 		),
 		hookChanges: stored === null ? [] : listHookChanges(context),
 		chart: {from: formatChart(stored), to: formatChart(release ?? stored)},
-		method: getApplyMethod(facts),
-		rollouts: pods.rollouts,
-		skippedRestarts: pods.skippedRestarts,
-		warnings: [
-			...preview.warnings,
-			...preparations.flatMap(({warnings}) => warnings),
-			...listWarnings(facts, preview, objects),
-			...listRecoveryWarnings(facts, objects),
-			...pods.warnings,
-			...toConsequenceWarnings(consequences),
-		],
-		notes:
-			release === null
-				? ['The chart was not rendered, so there is no preview.']
-				: [
-						`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
-							'VALUES is a private file with ' +
-							(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
-						...preparations.flatMap(({notes}) => notes),
-						...buildApplyNotes(facts, objects, images),
-						...toConsequenceNotes(consequences),
-					],
 	};
 };

@@ -1,6 +1,5 @@
 import {limitItems} from '../../diff/condense.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
-import {readHelmOwnership} from '../../drift/desired.ts';
 import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import {listDeclaredKinds} from '../../manifest/address.ts';
@@ -13,6 +12,7 @@ import {isMapping} from '../../shared/json.ts';
 import {stripControlCharacters} from '../../shared/safe-text.ts';
 import {checkAutoscaledReplicas, checkOwnershipTakeover, resourceChecks} from '../apply/preflight.ts';
 import type {Blocker} from '../plan/blocker.ts';
+import {quoteTriageCommand} from '../plan/commands.ts';
 import {isChecksum} from '../plan/overview.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {
@@ -31,13 +31,14 @@ import {
 } from '../preflight/environment.ts';
 import {checkTargetNamespace} from '../preflight/flux.ts';
 import {checkLeftoverRollbackHooks} from '../preflight/hook-objects.ts';
-import {checkKindsServed, checkManifestSyntax} from '../preflight/manifest.ts';
+import {checkManifests} from '../preflight/manifest.ts';
 import {
 	checkLatestRecordDecodable,
 	checkMisplacedRecords,
 	checkRollbackArguments,
 	checkRollbackRecordInfo,
 } from '../preflight/records.ts';
+import {hasOwnershipMetadata} from '../preflight/resources.ts';
 import {checkSequencingPreserved} from '../preflight/sequencing.ts';
 import type {UpgradePreview} from './types.ts';
 
@@ -64,14 +65,13 @@ const checkUpgradeStatus = (facts: BaseApplyFacts): readonly Blocker[] => {
 	const nextStep =
 		status === 'uninstalled'
 			? 'Reinstall it with --install --chart, or roll back.'
-			: `Run \`helm-triage ${isPending(status) ? 'unlock' : 'triage'} ${formatRelease(facts)}\` first.`;
+			: `Run ${quoteTriageCommand(facts, `${isPending(status) ? 'unlock' : 'triage'} ${formatRelease(facts)}`)} first.`;
 	return [
 		{
 			code: 'not-upgradable',
 			message:
 				`Helm cannot upgrade the release while revision ${revision ?? '?'} is ${status ?? 'unreadable'}. ` +
 				nextStep,
-			object: null,
 		},
 	];
 };
@@ -165,14 +165,9 @@ export const checkStableRender = (repeated: readonly ObjectDiff[], isInstall: bo
 /** Helm rejects an existing resource that is new to the manifest unless it has the release's ownership metadata. */
 const checkOwnership: ApplyCheck = (facts, changes, objects) => {
 	const added = new Set(changes.created.map(({address}) => address));
-	const conflicts = objects.filter(({address, live}) => {
-		const {managedBy, release, namespace} = readHelmOwnership(live);
-		return (
-			added.has(address) &&
-			live !== null &&
-			(managedBy !== 'Helm' || `${namespace}/${release}` !== formatRelease(facts))
-		);
-	});
+	const conflicts = objects.filter(
+		({address, live}) => added.has(address) && live !== null && !hasOwnershipMetadata(facts, live),
+	);
 	return [
 		...conflicts.map(({address, owner}): Blocker => ({
 			code: 'ownership-conflict',
@@ -230,7 +225,7 @@ const checkHookManifests: ApplyCheck = facts => {
 		? []
 		: facts.hooks.filter(({kind}) => declared.every(other => other.kind !== kind));
 	const groups = [{where: 'the new hooks', revision: null, documents, effect: 'Helm would fail at that hook'}];
-	return [...checkKindsServed(facts, groups, 'The hooks cannot be checked'), ...checkManifestSyntax(groups)];
+	return checkManifests(facts, groups, 'The hooks cannot be checked');
 };
 
 const upgradeChecks: readonly ApplyCheck[] = [

@@ -99,10 +99,8 @@ const renderKeepingIntegers = async (
 	const assigned = parseAssignments({set});
 	const isExplicit = (path: ValuePath): boolean =>
 		assigned.ok && assigned.value.some(assignment => overlaps(assignment.path, path));
-	const {
-		session: {redactor},
-		facts: {history},
-	} = context;
+	const {redactor} = context.session;
+	const {history} = context.facts;
 	const previous = findStoredRelease(history, history.helmView.last);
 	const stored = decodeEmbeddedBase64(joinManifests(previous));
 	const manifests = first.ok ? joinManifests(first.value.release) : '';
@@ -187,7 +185,6 @@ const verifyStoredChart = async (
 				message:
 					'The stored chart cannot be verified, because it does not render with the stored values. ' +
 					first.problem.message,
-				object: null,
 			},
 		];
 	}

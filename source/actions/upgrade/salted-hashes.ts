@@ -1,9 +1,10 @@
 /** Tells a fixed password that is hashed with a new salt from a password that is generated again. */
 import {shortenAddress} from '../../diff/condense.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
+import {isOverlappingPath} from '../../drift/server-diff.ts';
 import {decodeBase64Text} from '../../redact/plain-values.ts';
 import type {LocatedChange} from '../../shared/diff/change.ts';
-import {formatFieldPath, isPathPrefix} from '../../shared/field-path.ts';
+import {formatFieldPath} from '../../shared/field-path.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {isChecksum} from '../plan/overview.ts';
 import {getDiffLabel} from './preflight.ts';
@@ -45,9 +46,7 @@ export const ignoreSalts = (repeated: readonly ObjectDiff[], unsalted: readonly 
 
 		const unstable = counterparts.flatMap(other => other.changes);
 		const changes = difference.changes.filter(
-			change =>
-				!isHashOrChecksum(change) ||
-				unstable.some(({path}) => isPathPrefix(path, change.path) || isPathPrefix(change.path, path)),
+			change => !isHashOrChecksum(change) || unstable.some(({path}) => isOverlappingPath(path, change.path)),
 		);
 		return {...difference, changes, state: changes.length === 0 ? 'equal' : 'differs'};
 	});

@@ -2,7 +2,7 @@ import type {Blocker} from '../plan/blocker.ts';
 import type {HelmInputs, Release} from '../../helm/types.ts';
 import type {Mapping} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
-import type {ApplyOptions, Plan, PlannedObject, PlannedValue, PlanStep} from '../plan/types.ts';
+import type {ApplyOptions, Plan, PlannedValue} from '../plan/types.ts';
 import type {Policy} from '../../config/policy.ts';
 import type {ServedKind} from '../../kubernetes/types.ts';
 import type {CachedSession} from '../../session/types.ts';
@@ -39,12 +39,8 @@ export type UpgradeRequest = ApplyOptions & {
 };
 
 /** Writes that precede Helm, with their part of the preview. */
-export type Preparation = {
-	readonly steps: readonly PlanStep[];
-	readonly objects: readonly PlannedObject[];
+export type Preparation = Required<Pick<Plan, 'steps' | 'objects' | 'warnings' | 'notes'>> & {
 	readonly blockers: readonly Blocker[];
-	readonly warnings: readonly string[];
-	readonly notes: readonly string[];
 	/** The kinds whose CRD these writes create or update. */
 	readonly kinds: readonly ServedKind[];
 };

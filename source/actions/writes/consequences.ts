@@ -5,7 +5,7 @@ import {buildJsonPatch, listAllChanges, type ObjectPatch} from '../../kubernetes
 import {applyJsonPatch} from '../../shared/json-patch.ts';
 import {asMapping, type ApiObject, type Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
-import type {PlanStep} from '../plan/types.ts';
+import {type PlanStep, listResourcePatches} from '../plan/types.ts';
 
 /** Removing a finalizer lets a pending deletion go ahead, at once or when the other finalizers are done. */
 const removesFinalizer = ({changes}: ObjectPatch): boolean =>
@@ -33,18 +33,14 @@ function toResourceChange(patch: ObjectPatch, before: ApiObject): ResourceChange
 
 /** Turns helm-triage's own writes into input for `predictConsequences`. Edits of metadata destroy nothing. */
 export const listWriteChanges = (steps: readonly PlanStep[], lookup: RelatedLookup): readonly ResourceChange[] =>
-	steps.flatMap(({patch}) => {
-		if (patch?.subject !== 'object' || patch.operation === 'create') {
-			return [];
-		}
-
+	listResourcePatches({steps}).flatMap(patch => {
 		const {apiVersion, kind, namespace, name} = patch.target;
 		const isHarmless =
 			patch.operation === 'patch' &&
 			patch.hiddenChanges === undefined &&
 			!removesFinalizer(patch) &&
 			!changesPodTemplate(patch);
-		if (isHarmless) {
+		if (isHarmless || patch.operation === 'create') {
 			return [];
 		}
 

@@ -13,12 +13,12 @@ import {joinWithAnd} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import type {Blocker} from '../plan/blocker.ts';
 import {getOwningRelease} from '../plan/build.ts';
-import {getOwnerName} from '../plan/context.ts';
-import {formatHookLabel, listHooksForEvents} from '../plan/hooks.ts';
-import type {UserIdentity} from '../preflight/user.ts';
+import {getOwnerName, type ReleaseOwner} from '../plan/context.ts';
+import {formatHookLabel, listHooksForEvents, isAwaitedHook} from '../plan/hooks.ts';
+import type {UserIdentity} from '../preflight/permissions.ts';
 import type {Recreation} from './recreate.ts';
 
-type RecreationContext = Parameters<typeof getOwnerName>[0] & {
+type RecreationContext = ReleaseOwner & {
 	readonly related: RelatedLookup;
 	/** Null if the user's own access does not matter, or there is no user. */
 	readonly user: UserIdentity | null;
@@ -119,10 +119,10 @@ const checkHooks: RecreationCheck = ({target, operation, runsHooks}, {live, orph
 	}
 
 	const hooks = listHooksForEvents(target, [`pre-${operation}`]).filter(
-		({hook}) => ['Job', 'Pod'].includes(hook.kind) && (!isConfig(live) || hook.manifest.includes(getName(live))),
+		({hook}) => isAwaitedHook(hook) && (!isConfig(live) || hook.manifest.includes(getName(live))),
 	);
 	const labels = joinWithAnd(
-		hooks.map(({event, hook}) => formatHookLabel(event, hook)),
+		hooks.map(run => formatHookLabel(run)),
 		3,
 	);
 	const message =

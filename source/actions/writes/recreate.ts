@@ -19,9 +19,10 @@ import {defineValueFlag} from '../../shared/flags.ts';
 import {asMapping, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
 import {replaceValue} from '../../values/paths.ts';
 import type {Blocker} from '../plan/blocker.ts';
+import {toPlannedField} from '../plan/build.ts';
 import {compareWithManifest, predictState} from '../plan/predict.ts';
 import type {PlannedField, PlannedObject, PlanStep} from '../plan/types.ts';
-import {buildResourceDeletion, buildResourcePatch, createWriteStep, pinResource} from '../plan/writes.ts';
+import {buildResourceDeletion, buildResourcePatch, createWriteStep, toWriteTarget} from '../plan/writes.ts';
 import type {DryRunResult} from '../preflight/dry-run-result.ts';
 import {keepsPods, predictRecreatedRollout} from './recreated-pods.ts';
 
@@ -112,13 +113,12 @@ export function predictRecreation(
 	const fields = [...difference.fields, ...difference.ignored.filter(item => isAssignedAddress(item))].map(
 		({path: storedPath}): PlannedField => {
 			const path = toLivePath(storedPath, wanted);
-			return {
-				...readFieldChange(path, {before: live, after: encodeStringData(wanted)}),
-				outcome: 'restored',
-				reason: 'The new resource has only what the manifest sets.',
-				owner: findFieldOwner(managers, path, helmManager),
-				taken: false,
-			};
+			const change = readFieldChange(path, {before: live, after: encodeStringData(wanted)});
+			return toPlannedField(
+				change,
+				'The new resource has only what the manifest sets.',
+				findFieldOwner(managers, path, helmManager),
+			);
 		},
 	);
 	const predicted = predictState(
@@ -157,7 +157,7 @@ export function planRecreation(
 
 function createDeletionStep({live, orphans, createsWith}: Recreation): PlanStep {
 	const name = getLiveObjectName(live);
-	const target = pinResource(name, live) ?? {...name, uid: '', resourceVersion: ''};
+	const target = toWriteTarget(name, live);
 	const gap =
 		createsWith === null
 			? 'the resource is missing until Helm creates it, which is after the hooks that run first'
@@ -230,17 +230,15 @@ export async function dryRunRecreation(
 		{operation: 'create', object: withoutOwnNodePorts(wanted, live)},
 		signal,
 	);
-	if (result?.ok !== true || result.value.kind !== 'refused') {
-		return result?.ok === false
-			? {kind: 'not-tried', why: result.problem.message}
-			: {kind: 'applied', value: wanted, conflicts: []};
+	if (result?.ok === false) {
+		return {kind: 'not-tried', why: result.problem.message};
 	}
 
-	const {code, message} = result.value;
-	if (message.endsWith('already exists')) {
+	if (result?.value.kind !== 'refused' || result.value.message.endsWith('already exists')) {
 		return {kind: 'applied', value: wanted, conflicts: []};
 	}
 
+	const {code, message} = result.value;
 	return code === 'dry-run-forbidden' || message.includes('exceeded quota')
 		? {kind: 'not-tried', why: message}
 		: result.value;

@@ -3,6 +3,7 @@ import type {RemainingResource} from '../../actions/execute/helm-outcome.ts';
 import type {GroupMember, GroupOutcome, GroupPlan, MemberOutcome} from '../../actions/group/types.ts';
 import {formatHelmCommand} from '../../actions/plan/commands.ts';
 import {redactPlannedChange, redactPlannedResource} from '../../actions/plan/format.ts';
+import {formatHookLabel} from '../../actions/plan/hooks.ts';
 import {getPolicyOperation} from '../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedObject, PlanStep, PlannedValue} from '../../actions/plan/types.ts';
 import {isGroupOutcome} from '../../actions/view/progress.ts';
@@ -142,7 +143,7 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		unavailable: unavailable === null ? null : serializeBlocker(unavailable, output),
 		steps: plan.steps.map(step => serializePlanStep(step, plan, context)),
 		objects: plan.objects.map(object => serializePlannedResource(object, context)),
-		hooks: plan.hooks.map(output.text),
+		hooks: plan.hooks.map(run => output.text(formatHookLabel(run))),
 		prunes: plan.prunes.map(({name, revision, status}) => ({
 			name: output.name(name),
 			revision,

@@ -1,7 +1,7 @@
 /** Predicts what a change to a CRD does to its existing objects and their clients. */
 import {getUid, textAt} from '../../kubernetes/fields.ts';
 import {parseResourceAddress} from '../../manifest/address.ts';
-import {compareText, formatCount, joinWithAnd} from '../../shared/format.ts';
+import {compareText, formatCount, joinWithAnd, compact} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {crdGroupKind} from '../deletions.ts';
 import {describeEffect, getGroupKind} from '../lookup.ts';
@@ -126,14 +126,12 @@ function describeConversion(
 	checks: readonly VersionCheck[],
 ): readonly Consequence[] {
 	const unchecked = checks.filter(({sources}) => sources.length === 0).map(({target}) => target.name);
-	return [
+	return compact([
 		getConversionWebhook(before) !== getConversionWebhook(after) &&
 			`Not checked: how ${kind} objects are converted between versions once the conversion webhook changes.`,
 		unchecked.length > 0 &&
 			`Not checked: existing ${kind} objects in ${joinWithAnd(unchecked)}, because they cannot be read in that form yet.`,
-	]
-		.filter(message => message !== false)
-		.map(message => describeEffect(before, 'conversion', 'unknown', message));
+	]).map(message => describeEffect(before, 'conversion', 'unknown', message));
 }
 
 /** Covers every CRD that the writes update. Its objects are taken as the other writes leave them. */

@@ -3,7 +3,6 @@ import {describe, expect, it} from 'vitest';
 import {formatPlanPolicy} from '../../../source/actions/plan/policy.ts';
 import type {PlannedObject, RollbackPlan} from '../../../source/actions/plan/types.ts';
 import {inferRejectionFromDryRun, type DryRunResult} from '../../../source/actions/preflight/dry-run-result.ts';
-import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {getPolicyFlags} from '../../../source/config/policy.ts';
 import {defaultPolicyValues} from '../../../source/helm/options.ts';
 import {predictPrunedRecords} from '../../../source/release/history/revisions.ts';
@@ -21,6 +20,7 @@ import {
 	type RevisionSpec,
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
+import {buildRollbackPlan} from '../rollback/setup.ts';
 
 const deployment = (replicas: number, image = 'registry.example.test/web:1'): string =>
 	buildManifestDocument(

@@ -17,11 +17,11 @@ import {
 	didRollbackSucceed,
 	formatRollbackFailureHint,
 } from '../../../source/actions/rollback/action.ts';
-import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {extractHelmError} from '../../../source/audit/entries.ts';
 import type {History} from '../../../source/release/history/types.ts';
 import {describeCurrentReleaseState} from '../../../source/session/journal.ts';
 import {buildApplyFacts, buildTestHistory, configMaps, liveEntry, type RevisionSpec} from '../plan/release.ts';
+import {buildRollbackPlan} from '../rollback/setup.ts';
 
 const stuck: readonly RevisionSpec[] = [
 	{revision: 1, status: 'deployed'},

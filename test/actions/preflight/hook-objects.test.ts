@@ -1,7 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
 import type {DryRunResult, LiveHookResource} from '../../../source/actions/preflight/dry-run-result.ts';
-import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {toKnown, type MaybeKnown} from '../../../source/shared/result.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
@@ -13,6 +12,7 @@ import {
 	configMaps,
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
+import {buildRollbackPlan} from '../rollback/setup.ts';
 
 const address = 'Job.batch/shop/migrate';
 

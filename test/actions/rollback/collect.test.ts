@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {formatHookLabel} from '../../../source/actions/plan/hooks.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {buildManifestDocument, buildStoredHook, configMaps, type RevisionSpec} from '../plan/release.ts';
 import {createActionFixture, getRollbackPlan, tryPlanRollback, writeAs} from './setup.ts';
@@ -169,7 +170,7 @@ describe('planRollback', () => {
 				...stuck.slice(1),
 			]),
 		);
-		expect(hooks).toEqual(['post-rollback Job/check']);
+		expect(hooks.map(run => formatHookLabel(run))).toEqual(['post-rollback Job/check']);
 	});
 
 	it('builds a preview-only plan from files and lists what was not checked', async () => {

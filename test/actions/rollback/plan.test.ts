@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
+import {formatHookLabel} from '../../../source/actions/plan/hooks.ts';
 import {matchesDigest} from '../../../source/actions/plan/build.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
-import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {looksLikeProduction} from '../../../source/config/protected.ts';
 import {
 	absentEntry,
@@ -15,6 +15,7 @@ import {
 	type RevisionSpec,
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
+import {buildRollbackPlan} from './setup.ts';
 
 const defaultRevisions: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
@@ -109,7 +110,9 @@ describe('planned hooks', () => {
 			buildStoredHook('not', 'pre-upgrade'),
 		];
 		expect(
-			buildPlan(2, {}, [defaultRevisions[0]!, {...defaultRevisions[1]!, hooks}, defaultRevisions[2]!]).hooks,
+			buildPlan(2, {}, [defaultRevisions[0]!, {...defaultRevisions[1]!, hooks}, defaultRevisions[2]!]).hooks.map(
+				run => formatHookLabel(run),
+			),
 		).toEqual(['pre-rollback Job/first', 'pre-rollback Job/a', 'pre-rollback Job/b', 'post-rollback Job/zebra']);
 	});
 });

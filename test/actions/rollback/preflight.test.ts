@@ -3,7 +3,6 @@ import {describe, expect, it} from 'vitest';
 import {listOwnersToConfirm} from '../../../source/actions/plan/build.ts';
 import type {Plan} from '../../../source/actions/plan/types.ts';
 import {acknowledgeableBlockerCodes, blockerCodes} from '../../../source/actions/plan/blocker.ts';
-import {buildRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {notRequested, toKnown} from '../../../source/shared/result.ts';
 import {
 	absentEntry,
@@ -16,6 +15,7 @@ import {
 	type RevisionSpec,
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
+import {buildRollbackPlan} from './setup.ts';
 
 const stuck: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded'},

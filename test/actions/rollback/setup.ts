@@ -1,9 +1,12 @@
 /** An in-memory cluster with one release and a session, for testing actions. */
 import {Buffer} from 'node:buffer';
+import {compareRollbackManifests, planRollbackResources} from '../../../source/actions/apply/objects.ts';
 import type {RollbackOutcome} from '../../../source/actions/execute/helm-outcome.ts';
 import type {RollbackPlan} from '../../../source/actions/plan/types.ts';
+import type {ApplyFacts} from '../../../source/actions/preflight/apply-facts.ts';
 import {executeRollback} from '../../../source/actions/rollback/action.ts';
 import {planRollback, type RollbackInput} from '../../../source/actions/rollback/collect.ts';
+import {assembleRollbackPlan} from '../../../source/actions/rollback/plan.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
 import {createMemoryBackend, type MemoryBackend} from '../../../source/offline/memory/backend.ts';
 import type {Scenario, ScenarioLog} from '../../../source/offline/scenario.ts';
@@ -188,3 +191,9 @@ export const listRevisionStatuses = ({memory}: ActionFixture): readonly string[]
 		.all()
 		.map(({object}) => `${object.labels['version'] ?? ''} ${object.labels['status'] ?? ''}`)
 		.toSorted();
+
+/** Plans from facts alone, without dry runs. */
+export function buildRollbackPlan(facts: ApplyFacts): RollbackPlan {
+	const changes = compareRollbackManifests(facts);
+	return assembleRollbackPlan(facts, changes, planRollbackResources(facts, changes));
+}

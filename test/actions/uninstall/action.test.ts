@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {formatHookLabel} from '../../../source/actions/plan/hooks.ts';
 import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
 import {decodeRecord} from '../../../source/release/record/decode-record.ts';
 import {fail, type Result} from '../../../source/shared/result.ts';
@@ -146,7 +147,9 @@ describe('executeUninstall', () => {
 		const plan = await getUninstallPlan(fixture, {keepHistory: true, flags: {noHooks}});
 		await runUninstallPlan(fixture, plan);
 		const {release} = decodeRecord(fixture.memory.records.all()[0]!, {maxBytes: 1_000_000});
-		expect(plan.hooks).toEqual(noHooks ? [] : ['pre-delete Job/before', 'post-delete Job/after']);
+		expect(plan.hooks.map(run => formatHookLabel(run))).toEqual(
+			noHooks ? [] : ['pre-delete Job/before', 'post-delete Job/after'],
+		);
 		expect(release?.hooks.map(({lastRun}) => lastRun.phase)).toEqual(
 			noHooks ? ['', ''] : ['Succeeded', 'Succeeded'],
 		);

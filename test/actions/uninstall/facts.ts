@@ -55,7 +55,7 @@ export const buildUninstallFacts = (history: History, changes: UninstallFactOver
 		helmFlags: [],
 		served: toKnown({kinds: servedKinds, unavailableGroups: []}),
 		documents: splitManifest(release?.manifest ?? ''),
-		hooks: (release?.hooks ?? []).map(({manifest}, index) => ({index, documents: splitManifest(manifest)})),
+		hooks: (release?.hooks ?? []).map(hook => ({hook, documents: splitManifest(hook.manifest)})),
 		crds: [],
 		live: new Map(),
 		hookDryRuns: new Map(),

@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {formatHookLabel} from '../../../source/actions/plan/hooks.ts';
 import {buildUninstallPlan} from '../../../source/actions/uninstall/plan.ts';
 import {createLookup} from '../../../source/consequences/lookup.ts';
 import {toKnown} from '../../../source/shared/result.ts';
@@ -491,7 +492,7 @@ describe('delete hooks', () => {
 	]);
 
 	it('lists pre-delete and post-delete hooks unless --no-hooks is set', () => {
-		expect(buildTestUninstallPlan(history, {live}).hooks).toEqual([
+		expect(buildTestUninstallPlan(history, {live}).hooks.map(run => formatHookLabel(run))).toEqual([
 			'pre-delete Job/before',
 			'post-delete Job/after',
 		]);

@@ -44,7 +44,7 @@ export const runPlannedCommand = async (
 	const named = listPlannedLosses(plan);
 	const {exitCode, stderr} = await trial.helm(major, asPlanned(command.slice(1), named), {mayFail: true});
 	const planned = new Set(plan.objects.map(({address}) => address));
-	const hooks = plan.hooks.map(hook => hook.split(' ')[1]!);
+	const hooks = plan.hooks.map(({hook}) => `${hook.kind}/${hook.name}`);
 	const isHook = (address: string): boolean =>
 		hooks.some(hook => address.startsWith(hook.split('/')[0]!) && address.endsWith(`/${hook.split('/')[1]!}`));
 	const {created, deleted} = await listHelmChanges({
