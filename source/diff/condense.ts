@@ -1,3 +1,4 @@
+import {parseResourceAddress} from '../manifest/address.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import {formatShortPath} from '../shared/diff/fields.ts';
 import type {FieldPath} from '../shared/field-path.ts';
@@ -14,7 +15,10 @@ const minRepetitions = 3;
 const maxLinesPerField = 24;
 
 /** Turns `Deployment.apps/shop/web` into `Deployment/web`. */
-export const shortenAddress = (address: string): string => address.replace(/[./](?:.*\/)?/u, '/');
+export function shortenAddress(address: string): string {
+	const {kind, name} = parseResourceAddress(address);
+	return name === '' ? kind : `${kind}/${name}`;
+}
 
 /** Leaves out the registry and path if they do not change. */
 export function formatImageChange(before: string, after: string): string {

@@ -20,6 +20,7 @@ import type {ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type MaybeKnown, type Result} from '../shared/result.ts';
 import {compareObjects, createApplyFailureWarnings, isOwnedByOtherManager, normalizeDifference} from './compare.ts';
 import {buildDesiredObject, readHelmOwnership} from './desired.ts';
+import {getSidePath} from './location.ts';
 import {findFieldOwner} from './managed-fields/managers.ts';
 import {readManagedFields, type ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {builtInNormalizers} from './normalize/registry.ts';
@@ -390,8 +391,8 @@ function compareExistingResource(
 		changes: ownership.changes.map(change => ({
 			...change,
 			blame:
-				findOwnerInConflicts(conflicts, managers, change.path) ??
-				findFieldOwner(managers, change.path, releaseManager),
+				findOwnerInConflicts(conflicts, managers, getSidePath(change, 'after')) ??
+				findFieldOwner(managers, getSidePath(change, 'after'), releaseManager),
 			next: predict(change),
 		})),
 		folded: allIgnored,

@@ -1,17 +1,19 @@
 import {textAt} from '../kubernetes/fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
-import {alignByListType} from '../shared/diff/align-lists.ts';
-import {createFieldChange, type FieldChange} from '../shared/diff/change.ts';
-import {formatFieldPath, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
+import {alignByListType, type ItemPair} from '../shared/diff/align-lists.ts';
+import type {FieldChange} from '../shared/diff/change.ts';
+import {formatFieldPath, lookupField, type FieldPath} from '../shared/field-path.ts';
 import {asList, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {getSidePath, locateChild} from './location.ts';
 import {findReleaseManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {getListType, inferListTypes} from './merge-keys.ts';
 import type {DriftClusterContext, Normalizer, NormalizerContext} from './normalizer.ts';
+import {isOwnedAtomically} from './predict/conflicts.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {ApplyPredictions} from './predict/next-operation.ts';
 import {findSchemaNode} from './schema/lookup.ts';
-import type {Difference, DriftWarning, DuplicateListItem, ExtraField, IgnoredDifference} from './types.ts';
+import type {Difference, DriftField, DriftWarning, DuplicateListItem, ExtraField, IgnoredDifference} from './types.ts';
 import {
 	classifyExtraField,
 	createDifferenceWalker,
@@ -42,19 +44,16 @@ export const normalizeDifference = (
 		: null;
 };
 
-const hasAtomicOwner = (managers: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
-	managers.some(({owns}) => owns(path)) && !managers.some(({ownsBelow}) => ownsBelow(path));
-
 const createChildDifference = (
-	{change, shape, relation: category}: Difference,
-	segment: FieldPathSegment,
+	{change, shape, relation}: Difference,
+	child: string | ItemPair,
 	live: JsonValue,
 ): Difference => ({
-	change: createFieldChange([...change.path, segment], null, live),
+	change: {...locateChild(change, child), change: 'added', before: null, after: live},
 	storedParent: null,
 	liveParent: change.after,
-	shape: [...shape, typeof segment === 'string' ? segment : '[]'],
-	relation: category,
+	shape: [...shape, typeof child === 'string' ? child : '[]'],
+	relation,
 });
 
 /**
@@ -65,11 +64,9 @@ const splitDifference = (
 	difference: Difference,
 	context: SchemaContext & {readonly managers: readonly ManagedFieldsEntry[]},
 ): readonly Difference[] => {
-	const {
-		change: {path, after},
-		shape,
-	} = difference;
-	if (shape.at(-1) === '[]' || hasAtomicOwner(context.managers, path)) {
+	const {change, shape} = difference;
+	const {after} = change;
+	if (shape.at(-1) === '[]' || isOwnedAtomically(context.managers, getSidePath(change, 'after'))) {
 		return [];
 	}
 
@@ -81,7 +78,7 @@ const splitDifference = (
 
 	const listType = getListType(context.group, context.kind, shape, context.proven);
 	const items = isList(after) ? alignByListType([], after, listType) : null;
-	return items?.pairs.map(pair => createChildDifference(difference, pair.segment, asList(after)[pair.after!]!)) ?? [];
+	return items?.pairs.map(pair => createChildDifference(difference, pair, asList(after)[pair.after!]!)) ?? [];
 };
 
 /** Whether the field is a map whose keys are reported individually, such as labels, annotations or data. */
@@ -244,7 +241,7 @@ export type ComparisonInput = {
 
 export type ObjectComparison = {
 	/** The differences that count as drift, in manifest order. */
-	readonly changes: readonly FieldChange[];
+	readonly changes: readonly DriftField[];
 	readonly folded: readonly IgnoredDifference[];
 	/** Live-only fields that do not count as drift, usually added by other field managers. */
 	readonly extras: readonly ExtraField[];
@@ -264,12 +261,12 @@ const getOwnerKey = (classified: ClassifiedDifference): string =>
 /** Whether all children of a live-only field have the same owner, so they can be reported as one difference. */
 const hasSingleOwner = (
 	parts: readonly ClassifiedDifference[],
-	{change: {path}}: Difference,
+	{change}: Difference,
 	managers: readonly ManagedFieldsEntry[],
 ): boolean => {
 	const rest = parts.filter(({as}) => as !== 'folded');
 	const isUniform = new Set(rest.map(getOwnerKey)).size === 1 && !rest.some(part => part.as === 'extra' && part.left);
-	return isUniform && (rest.length === parts.length || managers.some(({owns}) => owns(path)));
+	return isUniform && (rest.length === parts.length || managers.some(({owns}) => owns(getSidePath(change, 'after'))));
 };
 
 /** Creates a function that classifies each difference as drift, an ignored difference or an extra field. */

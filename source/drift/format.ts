@@ -4,14 +4,15 @@ import {formatFieldChanges, realignLists} from '../shared/diff/fields.ts';
 import {formatCount} from '../shared/format.ts';
 import {createStyledLine, joinLineBlocks, type LineStyle, type StyledLine} from '../shared/styled-line.ts';
 import {isResourceIgnored} from './ignore.ts';
+import {getSidePath} from './location.ts';
 import {describeFieldManager} from './managed-fields/managers.ts';
 import {hasDrifted, isAdopted} from './object-state.ts';
-import {noRollbackTargetReason} from './predict/next-operation.ts';
 import {createDriftRedactors, type DriftRedactors} from './redact.ts';
 import type {
 	ApplyOutcome,
 	ApplyOutcomeStatus,
 	DriftChange,
+	DriftField,
 	DriftReport,
 	DriftState,
 	DriftSummary,
@@ -77,14 +78,14 @@ type ResourceContext = {readonly object: ObjectDrift; readonly redactor: Redacto
 
 /** Formats fields from their stored to their live values. The state describes a missing or unlisted resource. */
 function formatFields(
-	fields: readonly FieldChange[],
+	fields: readonly DriftField[],
 	{object, redactor, sides}: ResourceContext,
 ): readonly StyledLine[] {
-	const redact = ({path, change, before, after}: FieldChange): FieldChange => ({
-		path,
-		change,
-		before: sides.stored(path, before),
-		after: sides.live(path, after),
+	const redact = (field: DriftField): FieldChange => ({
+		path: field.path,
+		change: field.change,
+		before: sides.stored(getSidePath(field, 'before'), field.before),
+		after: sides.live(getSidePath(field, 'after'), field.after),
 	});
 	const changes = realignLists(
 		fields.filter(({path}) => path.length > 0).map(field => redact(field)),
@@ -111,7 +112,7 @@ const omitOwner = ({reason, ownership}: ApplyOutcome, blame: FieldOwner | null):
 /** A rollback is mentioned only if there is one and it would do something else than an upgrade. */
 const describeOutcomes = ({next: {upgrade, rollback}, blame}: DriftChange): readonly string[] => [
 	`Next upgrade: ${outcomeLabels[upgrade.outcome]}. ${omitOwner(upgrade, blame)}`,
-	...(rollback.outcome === upgrade.outcome || rollback.reason === noRollbackTargetReason
+	...(rollback.outcome === upgrade.outcome || rollback.lacksTarget
 		? []
 		: [`Rollback: ${outcomeLabels[rollback.outcome]}. ${rollback.reason}`]),
 ];
@@ -121,7 +122,7 @@ function predictOperation(objects: readonly ObjectDrift[], operation: 'upgrade' 
 	const outcomes = objects
 		.filter(object => !isAdopted(object))
 		.flatMap(({changes}) => changes.map(({next}) => next[operation]))
-		.filter(({reason}) => reason !== noRollbackTargetReason);
+		.filter(({lacksTarget}) => !lacksTarget);
 	const has = (status: ApplyOutcomeStatus): boolean => outcomes.some(({outcome}) => outcome === status);
 	if (has('fails') || objects.some(({warnings}) => warnings.some(({code}) => code === `${operation}-fails`))) {
 		return 'will fail';
@@ -250,7 +251,7 @@ const formatUnhealthyResources = ({objects}: DriftReport): readonly StyledLine[]
 		health?.status === 'failed' || health?.status === 'progressing'
 			? [
 					createStyledLine(
-						`${kind}/${name} is not ready${health.reason === null ? '' : `: ${health.reason.split('; ', 1)[0]}`}`,
+						`${kind}/${name} is not ready${health.reason === null ? '' : `: ${health.headline ?? health.reason}`}`,
 					),
 				]
 			: [],

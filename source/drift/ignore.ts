@@ -13,8 +13,9 @@ import {getApiGroup} from '../kubernetes/resource-name.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import {lookupSegment} from '../shared/field-path.ts';
 import {getObjectField, getStringField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
+import {getSidePath} from './location.ts';
 import type {Normalizer, NormalizerContext} from './normalizer.ts';
-import type {DriftReport, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
+import type {DriftField, DriftReport, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
 
 /**
  * `around` if the pattern covers the whole difference, `inside` with the remaining segments if it covers part of it,
@@ -22,7 +23,8 @@ import type {DriftReport, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from 
  */
 type PatternOverlap = 'around' | {readonly inside: FieldPattern['steps']} | null;
 
-const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldChange, object: StoredAndLive): PatternOverlap => {
+const getPatternOverlap = ({steps}: FieldPattern, change: DriftField, object: StoredAndLive): PatternOverlap => {
+	const {path} = change;
 	let {stored, live} = object;
 	for (const [index, segment] of path.entries()) {
 		const step = steps[index];
@@ -34,8 +36,8 @@ const getPatternOverlap = ({steps}: FieldPattern, {path}: FieldChange, object: S
 			return null;
 		}
 
-		stored = lookupSegment(stored, segment)?.value ?? null;
-		live = lookupSegment(live, segment)?.value ?? null;
+		stored = lookupSegment(stored, getSidePath(change, 'before')[index]!)?.value ?? null;
+		live = lookupSegment(live, getSidePath(change, 'after')[index]!)?.value ?? null;
 	}
 
 	return steps.length === path.length ? 'around' : {inside: steps.slice(path.length)};

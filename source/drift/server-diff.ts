@@ -5,6 +5,7 @@ import type {FieldChange} from '../shared/diff/change.ts';
 import {isPathPrefix, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {compareObjects, normalizeDifference, type ComparisonInput, type ObjectComparison} from './compare.ts';
+import {getSidePath} from './location.ts';
 import {describeFieldManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {inferListTypes} from './merge-keys.ts';
@@ -143,7 +144,10 @@ export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValu
 		const {path} = effect.change;
 		const difference: Difference = {
 			...effect,
-			change: {...effect.change, before: lookupField(stored, path)?.value ?? effect.change.before},
+			change: {
+				...effect.change,
+				before: lookupField(stored, getSidePath(effect.change, 'before'))?.value ?? effect.change.before,
+			},
 		};
 		const {change} = difference;
 		const found = normalizeDifference(

@@ -4,6 +4,7 @@ import {alignTexts} from '../shared/diff/align.ts';
 import {resolveFieldPath} from '../shared/field-path.ts';
 import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {printKey, printValueLines} from '../shared/print-yaml.ts';
+import {findSidePath} from './location.ts';
 import type {ObjectDrift} from './types.ts';
 
 /**
@@ -195,10 +196,15 @@ const omitManagedFields = (live: JsonValue): JsonValue => {
 	return {...live, metadata};
 };
 
-const resolveChangedPaths = (whole: JsonValue, changes: ObjectDrift['changes']): ReadonlySet<string> =>
+const resolveChangedPaths = (
+	whole: JsonValue,
+	changes: ObjectDrift['changes'],
+	side: 'before' | 'after',
+): ReadonlySet<string> =>
 	new Set(
 		changes
-			.map(({path}) => resolveFieldPath(whole, path))
+			.map(change => findSidePath(change, side))
+			.map(path => path && resolveFieldPath(whole, path))
 			.filter(path => path !== null)
 			.map(path => serializePath(path)),
 	);
@@ -225,7 +231,7 @@ export function* renderSideBySide(
 			name: '',
 			differs: whole,
 		},
-		{stored: resolveChangedPaths(stored, changes), live: resolveChangedPaths(live, changes)},
+		{stored: resolveChangedPaths(stored, changes, 'before'), live: resolveChangedPaths(live, changes, 'after')},
 		0,
 	);
 }

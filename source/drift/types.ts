@@ -3,7 +3,7 @@ import type {Health} from '../health/types.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
 import type {SequenceReport} from '../sequence/types.ts';
-import type {FieldChange} from '../shared/diff/change.ts';
+import type {FieldChange, Sides} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 
@@ -25,6 +25,8 @@ export type ApplyOutcome = {
 	readonly reason: string;
 	/** Set if the reason is that another field manager owns the field. `effect` says what follows from that. */
 	readonly ownership?: {readonly manager: string; readonly effect: string};
+	/** Set if there is no revision to roll back to. */
+	readonly lacksTarget?: true;
 };
 
 export type OutcomeReason = Omit<ApplyOutcome, 'outcome'>;
@@ -42,14 +44,22 @@ export type FieldOwner = {
 	readonly isGuess?: boolean;
 };
 
+/**
+ * An index in `path` is valid on one side only, because items shift. Such a field also has its path on each side, which
+ * is null if that side lacks the list item.
+ */
+export type FieldLocation = {readonly path: FieldPath; readonly locations?: Sides<FieldPath | null>};
+
+export type DriftField = FieldChange & FieldLocation;
+
 /** A difference that is not drift. `code` identifies the normalizer that matched it. */
-export type IgnoredDifference = FieldChange & {readonly code: string; readonly reason: string};
+export type IgnoredDifference = DriftField & {readonly code: string; readonly reason: string};
 
 /** A live-only field added by another field manager. It is reported but does not count as drift. */
-export type ExtraField = FieldChange & {readonly blame: FieldOwner | null};
+export type ExtraField = DriftField & {readonly blame: FieldOwner | null};
 
 /** A drifted field with its owner and the predicted effect of the next upgrade or rollback. */
-export type DriftChange = FieldChange & {
+export type DriftChange = DriftField & {
 	readonly blame: FieldOwner | null;
 	readonly next: {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
 };
@@ -142,7 +152,7 @@ export type DifferenceCategory = 'stored' | 'added' | 'piece' | 'counted' | 'ord
 
 /** A difference together with its parent values on both sides. */
 export type Difference = {
-	readonly change: FieldChange;
+	readonly change: DriftField;
 	readonly storedParent: JsonValue;
 	readonly liveParent: JsonValue;
 	/** The path with every list item replaced by `[]`. */

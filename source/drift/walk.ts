@@ -8,13 +8,21 @@ import {
 import {createFieldChange} from '../shared/diff/change.ts';
 import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {getOwnField, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getSidePath, locateChild} from './location.ts';
 import {findFieldOwner, isPersonManager} from './managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {getListType, isAtomicMap, isOrderedList, isUnorderedList, type InferredListTypes} from './merge-keys.ts';
 import {isOwnedAtomically, ownsFieldOrDescendant} from './predict/conflicts.ts';
 import {defaultedFieldNames} from './schema/defaults.ts';
 import {findGoType, findSchemaNode} from './schema/lookup.ts';
-import type {Difference, DifferenceCategory, DuplicateListItem, ExtraField, FieldOwner} from './types.ts';
+import type {
+	Difference,
+	DifferenceCategory,
+	DuplicateListItem,
+	ExtraField,
+	FieldLocation,
+	FieldOwner,
+} from './types.ts';
 
 export type ExtraFieldContext = {
 	readonly group: string;
@@ -72,7 +80,7 @@ export const classifyExtraField = (
 	context: ExtraFieldContext,
 ): ExtraFieldVerdict => {
 	const {group, kind, desired, managers, releaseManager} = context;
-	const {path} = change;
+	const path = getSidePath(change, 'after');
 	const blame = findFieldOwner(managers, path, releaseManager);
 	const toExtra = (owner: FieldOwner | null, isLeftBehind = false): ExtraFieldVerdict => ({
 		as: 'extra',
@@ -121,8 +129,7 @@ const isOrderSignificant = (
 /** The information needed to look up a resource's list and map types. */
 export type SchemaContext = {readonly group: string; readonly kind: string; readonly proven: InferredListTypes};
 
-type WalkPosition = {
-	readonly path: FieldPath;
+type WalkPosition = FieldLocation & {
 	readonly shape: readonly string[];
 	/** Whether this position is inside an atomic value. */
 	readonly within: boolean;
@@ -153,7 +160,10 @@ const createDifference = (
 	[storedParent, liveParent]: readonly [JsonValue, JsonValue],
 	category: DifferenceCategory,
 ): Difference => ({
-	change: createFieldChange(position.path, stored, live),
+	change: {
+		...createFieldChange(position.path, stored, live),
+		...(position.locations && {locations: position.locations}),
+	},
 	storedParent,
 	liveParent,
 	shape: position.shape,
@@ -183,7 +193,7 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 
 	const descend = (position: WalkPosition, key: string): WalkPosition => ({
 		...position,
-		path: [...position.path, key],
+		...locateChild(position, key),
 		shape: [...position.shape, key],
 	});
 
@@ -273,7 +283,7 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 		const categorize = ({duplicate}: ItemPair): DifferenceCategory => (isAtomic || duplicate ? 'counted' : added);
 		for (const match of pairs) {
 			const child: WalkPosition = {
-				path: [...position.path, match.segment],
+				...locateChild(position, match),
 				shape: [...position.shape, '[]'],
 				within: position.within || isAtomic,
 			};

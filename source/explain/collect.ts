@@ -41,14 +41,14 @@ type LogInput = {readonly path: string; readonly call?: string};
 
 const defaultExplainCommand = 'explain -';
 
-const getLogReadHint = ({code, message}: AppError, command: string): string | null => {
+const getLogReadHint = ({code, isTooLarge}: AppError, command: string): string | null => {
 	if (code === 'not-found') {
 		return 'Check the path; a dash (-) reads standard input.';
 	}
 
 	return code === 'usage'
 		? 'Specify one file, or a dash (-) for standard input.'
-		: message.includes('larger than')
+		: isTooLarge
 			? formatOversizedLogHint(command)
 			: null;
 };

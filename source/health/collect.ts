@@ -115,13 +115,14 @@ export async function* inspectHealth(
 
 	return ok({
 		health: new Map(
-			results.map(({address, status, reason, podRejection, pods, events}) => {
+			results.map(({address, status, reason, headline, podRejection, pods, events}) => {
 				const log = logs.get(address)?.find(({purpose, lines}) => purpose === 'failure' && lines.length > 0);
 				return [
 					address,
 					{
 						status,
 						reason,
+						headline,
 						podRejection,
 						pods: toPodSummaries(pods ?? []),
 						podCount: pods?.length ?? null,

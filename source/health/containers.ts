@@ -8,6 +8,7 @@ import type {ContainerContext, ContainerRun, EventRecord, HealthStatus, PodHealt
 
 /** The status of a pod or container and its cause. */
 export type PodDiagnosis = Pick<PodHealth, 'status' | 'reason' | 'container' | 'started' | 'previous'> & {
+	readonly headline?: string | undefined;
 	/** The failure is permanent, like a missing Secret. Otherwise a kubelet retry may still succeed. */
 	readonly isDefinite: boolean;
 	/** Also set for a ready container that crashed within the last hour. */
@@ -160,7 +161,10 @@ function evaluateWaitingContainer(container: ContainerContext): PodDiagnosis {
 			`is in CrashLoopBackOff (${formatCount(restarts, 'restart')})`,
 			lastRun === null ? '' : `its last run ${describeRun(container, lastRun)}`,
 		);
-		return diagnose('failed', joinReasons(text, describeProbeFailure(problem)), problem);
+		return {
+			...diagnose('failed', joinReasons(text, describeProbeFailure(problem)), problem),
+			headline: `${title} ${text}`,
+		};
 	}
 
 	if (imagePullReasonPattern.test(reason)) {
@@ -191,8 +195,8 @@ function evaluateTerminatedContainer(container: ContainerContext, run: Container
 
 	const count = restarts === 0 ? '' : ` (${formatCount(restarts, 'restart')} so far)`;
 	const outlook = restartPolicy === 'Never' ? null : `it will be restarted${count}`;
-	const reason = joinReasons(`${title} ${describeRun(container, run)}`, outlook);
-	return createPodDiagnosis('failed', reason, classifyLastRun(container));
+	const headline = `${title} ${describeRun(container, run)}`;
+	return {...createPodDiagnosis('failed', joinReasons(headline, outlook), classifyLastRun(container)), headline};
 }
 
 /**
@@ -264,8 +268,8 @@ function evaluateRunningContainer(container: ContainerContext, now: number | nul
 	const unready = status['ready'] === true ? null : classifyUnreadyContainer(container, isStarting);
 	const activity =
 		role === 'init container' ? 'still running' : isStarting ? 'still starting' : 'running but not ready';
-	const state =
-		unready === null ? `${title} is ready` : joinReasons(`${title} is ${activity}`, describeProbeFailure(unready));
+	const headline = `${title} is ${unready === null ? 'ready' : activity}`;
+	const state = joinReasons(headline, unready && describeProbeFailure(unready));
 	const describeRestarts = (ending: string): string =>
 		joinReasons(
 			state,
@@ -276,26 +280,28 @@ function evaluateRunningContainer(container: ContainerContext, now: number | nul
 		findCrashLoop(container, runMs, {crash, unready}, now);
 	const estimatedLoop = estimatedRunMs === null ? null : findLoop(estimatedRunMs);
 	if (estimatedLoop !== null) {
-		return createPodDiagnosis('failed', describeRestarts('is no longer recorded'), estimatedLoop);
+		return {...createPodDiagnosis('failed', describeRestarts('is no longer recorded'), estimatedLoop), headline};
 	}
 
 	if (lastRun === null) {
-		return unready === null ? createPodDiagnosis('ready', null) : createPodDiagnosis('progressing', state, unready);
+		return unready === null
+			? createPodDiagnosis('ready', null)
+			: {...createPodDiagnosis('progressing', state, unready), headline};
 	}
 
 	const reason = describeRestarts(describeRun(container, lastRun));
 	const loop = isCrash(lastRun, crash) ? findLoop(lastRun.durationMs) : null;
 	if (loop !== null) {
-		return {...createPodDiagnosis('failed', reason, loop), previous: true};
+		return {...createPodDiagnosis('failed', reason, loop), headline, previous: true};
 	}
 
 	if (unready !== null) {
-		return createPodDiagnosis('progressing', reason, unready);
+		return {...createPodDiagnosis('progressing', reason, unready), headline};
 	}
 
 	const isRecent = now !== null && now - (lastRun.finishedAt ?? 0) < recentCrashWindowMs;
 	return isRecent && isCrash(lastRun, crash) && (lastRun.exitCode !== 0 || crash.code !== 'crash-loop')
-		? {...createPodDiagnosis('ready', reason, crash), previous: true}
+		? {...createPodDiagnosis('ready', reason, crash), headline, previous: true}
 		: createPodDiagnosis('ready', null);
 }
 

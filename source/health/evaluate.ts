@@ -5,7 +5,7 @@ import {normalizeStatusMessage} from '../shared/format.ts';
 import {getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {indexWarnings, mergeWarnings} from './events.ts';
 import {findDecisiveJob} from './jobs.ts';
-import {describePodRejection, formatStatusReason, joinReasons, reportFailed, reportProgressing} from './messages.ts';
+import {describePodRejection, extendReason, formatStatusReason} from './messages.ts';
 import {
 	createDependentsFinder,
 	evaluatePods,
@@ -66,21 +66,16 @@ const explainUnboundPvc = (
 
 	const provisioningFailure = warnings.find(({reason}) => reason === 'ProvisioningFailed');
 	if (provisioningFailure !== undefined) {
-		return reportFailed(
-			joinReasons(
-				baseHealth.reason,
-				formatStatusReason('', {reason: '', message: provisioningFailure.message}),
-				'unlikely to bind without intervention',
-			),
-		);
+		const cause = formatStatusReason('', {reason: '', message: provisioningFailure.message});
+		return {status: 'failed', ...extendReason(baseHealth, cause, 'unlikely to bind without intervention')};
 	}
 
 	const [newest] = warnings;
 	const isUnused = pvc.binding === 'WaitForFirstConsumer' && pvc.users?.length === 0;
 	return {
 		status: isUnused ? 'ready' : baseHealth.status,
-		reason: joinReasons(
-			baseHealth.reason,
+		...extendReason(
+			baseHealth,
 			describePendingBinding(pvc),
 			newest === undefined ? null : formatStatusReason('latest warning', newest),
 		),
@@ -133,31 +128,29 @@ const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: reado
 		return baseHealth;
 	}
 
-	const reason = joinReasons(baseHealth.reason, describeWorstPod(activePods, worst));
+	const reason = extendReason(baseHealth, describeWorstPod(activePods, worst));
 	if (baseHealth.status === 'failed') {
-		return reportFailed(reason);
+		return {status: 'failed', ...reason};
 	}
 
 	// A Job replaces failed pods until it reaches its backoff limit.
 	const isRetried = getStringField(object, 'kind') === 'Job' && worst.phase === 'Failed';
 	if (worst.status === 'failed' && !isRetried && !isObsoletePod(worst)) {
-		return reportFailed(joinReasons(reason, describeRecoveryOutlook(worst)));
+		return {status: 'failed', ...extendReason(reason, describeRecoveryOutlook(worst))};
 	}
 
 	if (baseHealth.status === 'unknown' || (baseHealth.status === 'ready' && isObsoletePod(worst))) {
 		return baseHealth;
 	}
 
-	return baseHealth.status === 'ready' && worst.status === 'ready'
-		? {status: 'ready', reason}
-		: reportProgressing(reason);
+	return {status: baseHealth.status === 'ready' && worst.status === 'ready' ? 'ready' : 'progressing', ...reason};
 };
 
 const appendLatestWarning = (baseHealth: HealthResult, warnings: readonly EventRecord[]): HealthResult => {
 	const [newest] = warnings;
 	return baseHealth.status === 'ready' || newest === undefined || (baseHealth.reason ?? '').includes(newest.message)
 		? baseHealth
-		: {...baseHealth, reason: joinReasons(baseHealth.reason, formatStatusReason('latest warning', newest))};
+		: {...baseHealth, ...extendReason(baseHealth, formatStatusReason('latest warning', newest))};
 };
 
 /**
@@ -177,7 +170,7 @@ const combineHealth = (object: ApiObject, baseHealth: HealthResult, related: Rel
 			: {
 					status: job.status,
 					podRejection: job.podRejection,
-					reason: joinReasons(baseHealth.reason, `latest Job ${job.name}: ${job.reason ?? ''}`),
+					...extendReason(baseHealth, `latest Job ${job.name}: ${job.reason ?? ''}`),
 				};
 	}
 
@@ -196,7 +189,7 @@ const combineHealth = (object: ApiObject, baseHealth: HealthResult, related: Rel
 	if (podRejection !== undefined) {
 		const event = isRejected ? null : describePodRejection({reason: '', message: podRejection});
 		const outlook = isWaitingForPods ? 'unlikely to become ready without intervention' : null;
-		return {...reportFailed(joinReasons(baseHealth.reason, event, outlook)), podRejection};
+		return {status: 'failed', ...extendReason(baseHealth, event, outlook), podRejection};
 	}
 
 	// Pod evaluation already takes warning events into account.

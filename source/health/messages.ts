@@ -20,3 +20,12 @@ export const reportProgressing = (reason: string): HealthResult => ({status: 'pr
 export const reportFailed = (reason: string): HealthResult => ({status: 'failed', reason});
 
 export const reportUnknown = (reason: string): HealthResult => ({status: 'unknown', reason});
+
+/** Appends clauses to a reason, which stays the headline. */
+export const extendReason = (
+	{reason, headline}: Pick<HealthResult, 'reason' | 'headline'>,
+	...clauses: ReadonlyArray<string | null>
+): Pick<HealthResult, 'headline'> & {readonly reason: string} => ({
+	reason: joinReasons(reason, ...clauses),
+	headline: headline ?? [reason, ...clauses].find(Boolean) ?? undefined,
+});

@@ -11,7 +11,7 @@ import {
 	type PodDiagnosis,
 } from './containers.ts';
 import {isScaleUpReason} from './events.ts';
-import {formatStatusReason, joinReasons} from './messages.ts';
+import {extendReason, formatStatusReason} from './messages.ts';
 import type {ContainerContext, EventRecord, KindEvaluator, PodHealth, PodProblem} from './types.ts';
 
 /** How long a new pod may be unschedulable before it counts as failed. Same value as kstatus. */
@@ -146,7 +146,7 @@ function evaluateFailedPod({pod, containers, now}: PodContext): PodDiagnosis & {
 	});
 	return {
 		...diagnosis,
-		reason: joinReasons(text, diagnosis.reason),
+		...extendReason({reason: text}, diagnosis.reason),
 		problem: {code: isEvicted ? 'evicted' : 'pod-failed', reason, detail: message},
 		leftOver: reason !== 'DeadlineExceeded' && reason !== 'PodFailurePolicy',
 	};
@@ -182,7 +182,7 @@ function applySetupWarnings(diagnosis: PodDiagnosis, events: readonly EventRecor
 		...diagnosis,
 		status: isMissing ? 'failed' : diagnosis.status,
 		isDefinite: isMissing,
-		reason: joinReasons(diagnosis.reason, formatStatusReason('', event)),
+		...extendReason(diagnosis, formatStatusReason('', event)),
 		problem: {
 			code: /Mount|Volume/u.test(reason) ? volumeCode : 'pod-sandbox',
 			reason,
@@ -316,6 +316,6 @@ export function evaluatePod(pod: ApiObject, events: readonly EventRecord[], now:
 }
 
 export const evaluateStandalonePod: KindEvaluator = (object, {now, warnings}) => {
-	const {status, reason} = evaluatePod(object, warnings, now);
-	return {status, reason};
+	const {status, reason, headline} = evaluatePod(object, warnings, now);
+	return {status, reason, headline};
 };

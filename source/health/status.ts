@@ -14,8 +14,8 @@ import {
 import {getApiGroup} from '../kubernetes/resource-name.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {
+	extendReason,
 	formatStatusReason,
-	joinReasons,
 	reportFailed,
 	reportProgressing,
 	reportReady,
@@ -76,13 +76,13 @@ const evaluateDeletion = (object: ApiObject): HealthResult | null => {
 			? getConditions(object).filter(condition => hasStatus(condition, 'True'))
 			: [];
 	const blocking = conditions.filter(({type}) => deletionFailureConditions.has(type));
-	const reason = joinReasons(
-		`it is being deleted${finalizerSuffix}`,
+	const reason = extendReason(
+		{reason: `it is being deleted${finalizerSuffix}`},
 		...[...blocking, ...conditions.filter(({type}) => contentRemainingConditions.has(type))].map(condition =>
 			formatStatusReason('', condition),
 		),
 	);
-	return blocking.length > 0 ? reportFailed(reason) : reportProgressing(reason);
+	return {status: blocking.length > 0 ? 'failed' : 'progressing', ...reason};
 };
 
 const evaluateGeneration = (object: ApiObject): HealthResult | null => {

@@ -7,6 +7,8 @@ export type HealthResult = {
 	readonly status: HealthStatus;
 	/** One sentence without a final period, such as `2 of 3 replicas are ready`. Null if there is nothing to report. */
 	readonly reason: string | null;
+	/** The first clause of a reason that has several. */
+	readonly headline?: string | undefined;
 	/** The API server's error, if the controller cannot create pods. */
 	readonly podRejection?: string | undefined;
 };

@@ -10,6 +10,7 @@ import {formatCount} from '../shared/format.ts';
 import {getNonEmptyStringField, getObjectField, getStringField} from '../shared/json.ts';
 import {
 	describePodRejection,
+	extendReason,
 	formatStatusReason,
 	joinReasons,
 	reportFailed,
@@ -116,25 +117,23 @@ export const evaluateDeployment: KindEvaluator = object => {
 	const replicaFailure = findConditionWithStatus(object, 'ReplicaFailure', 'True');
 
 	if (conditions.some(({type, reason}) => type === 'Progressing' && reason === 'ProgressDeadlineExceeded')) {
-		return reportFailed(
-			joinReasons(
-				'the rollout exceeded its progress ' +
-					`deadline${deadline === noProgressDeadline ? '' : ` of ${deadline} s`}: ` +
-					`${counts.available} of ${desired} replicas are available`,
-				replicaFailure && describePodRejection(replicaFailure),
-			),
-		);
+		const reason =
+			'the rollout exceeded its progress ' +
+			`deadline${deadline === noProgressDeadline ? '' : ` of ${deadline} s`}: ` +
+			`${counts.available} of ${desired} replicas are available`;
+		return {status: 'failed', ...extendReason({reason}, replicaFailure && describePodRejection(replicaFailure))};
 	}
 
 	const mismatch = describeReplicaMismatch(desired, counts);
 	if (mismatch !== null) {
-		return reportProgressing(
-			joinReasons(
-				mismatch,
+		return {
+			status: 'progressing',
+			...extendReason(
+				{reason: mismatch},
 				replicaFailure && describePodRejection(replicaFailure),
 				isPaused ? 'the rollout is paused and will not progress until resumed' : null,
 			),
-		);
+		};
 	}
 
 	const isRolloutComplete =

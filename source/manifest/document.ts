@@ -30,7 +30,11 @@ const allowMissing =
 	(value, path) =>
 		value === undefined || value === null ? [] : check(value, path);
 
-const checkString = allowMissing((value, path) => (typeof value === 'string' ? [] : reportMismatch(path, 'text')));
+const quotingHint = 'quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers';
+
+const checkString = allowMissing((value, path) =>
+	typeof value === 'string' ? [] : reportMismatch(path, `a string: ${quotingHint}`),
+);
 const checkBoolean = allowMissing((value, path) =>
 	typeof value === 'boolean' ? [] : reportMismatch(path, 'true or false'),
 );
@@ -144,15 +148,8 @@ export const emptyResourceHeader: ResourceHeader = {
 	annotations: {},
 };
 
-const quotingHint = 'quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers';
-
-const describeTypeMismatch = ({path, expected}: TypeMismatch): string => {
-	const fieldPath = path
-		.map(part => (typeof part === 'number' ? `[${part}]` : part))
-		.join('.')
-		.replaceAll('.[', '[');
-	return expected === 'text' ? `${fieldPath} must be a string: ${quotingHint}.` : `${fieldPath} must be ${expected}.`;
-};
+const describeTypeMismatch = ({path: [first, ...rest], expected}: TypeMismatch): string =>
+	`${first}${rest.map(part => (typeof part === 'number' ? `[${part}]` : `.${part}`)).join('')} must be ${expected}.`;
 
 const toMetadataError = (part: TypeMismatch): HeaderError => {
 	const isName = part.path.length === 2 && ['name', 'namespace', 'generateName'].includes(String(part.path[1]));

@@ -112,15 +112,14 @@ export type FieldPathSegment =
 /** The path from a resource's root to a field. Keys may contain dots. */
 export type FieldPath = readonly FieldPathSegment[];
 
-const unquotedKeyPattern = /^[$A-Z_a-z][\w$-]*$/u;
+export const isPlainPathKey = (key: string): boolean => /^[$A-Z_a-z][\w$-]*$/u.test(key);
 
 export const formatPathScalar = (value: JsonValue): string =>
 	typeof value === 'string' ? value : JSON.stringify(value);
 
 const formatPathSegment = (segment: FieldPathSegment, isFirst: boolean): string => {
 	if (typeof segment === 'string') {
-		const key = unquotedKeyPattern.test(segment) ? segment : null;
-		return key === null ? `[${JSON.stringify(segment)}]` : `${isFirst ? '' : '.'}${key}`;
+		return isPlainPathKey(segment) ? `${isFirst ? '' : '.'}${segment}` : `[${JSON.stringify(segment)}]`;
 	}
 
 	if (typeof segment === 'number') {

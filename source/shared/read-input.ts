@@ -10,12 +10,15 @@ export const failReadInterrupted = (name: string): ReturnType<typeof fail> =>
 /** Larger files are streamed. */
 const maxSingleReadBytes = 1024 * 1024;
 
-const failInputTooLarge = (name: string, limit: number): ReturnType<typeof fail> =>
-	fail(
-		'input-unreadable',
-		`${name} is larger than ${limit} bytes.`,
-		'Pass only the Secrets or ConfigMaps that contain release records.',
-	);
+const failInputTooLarge = (name: string, limit: number): ReturnType<typeof fail> => ({
+	ok: false,
+	problem: {
+		code: 'input-unreadable',
+		message: `${name} is larger than ${limit} bytes.`,
+		hint: 'Pass only the Secrets or ConfigMaps that contain release records.',
+		isTooLarge: true,
+	},
+});
 
 const checkSizeLimit = (bytes: Uint8Array, name: string, limit: number): Result<Uint8Array> =>
 	bytes.byteLength > limit ? failInputTooLarge(name, limit) : ok(bytes);

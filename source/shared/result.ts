@@ -54,6 +54,8 @@ export type AppError = {
 	readonly hint: string | null;
 	/** The unredacted error of Helm, if `message` quotes one. */
 	readonly helmError?: string;
+	/** Set if an input exceeds its size limit. */
+	readonly isTooLarge?: true;
 };
 
 /** Expected failures are returned as values. Exceptions are reserved for bugs. */

@@ -1,5 +1,9 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
+import {renderSideBySide} from '../../source/drift/side-by-side.ts';
+import type {DriftChange} from '../../source/drift/types.ts';
+import {splitManifest} from '../../source/manifest/split.ts';
+import type {Redactor} from '../../source/redact/redactor.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import {compareResources, compareYaml, summarizeComparison, yaml} from './comparison.ts';
 
@@ -161,6 +165,25 @@ describe('env', () => {
 		expect(compareYaml(twice('x', 'y'), twice('x', 'y'))).toMatchObject({changes: [], warnings: ['duplicate-env']});
 		expect(compareYaml(twice('x', 'y'), twice('z', 'y')).changes).toEqual([`changed ${web}.env[0].value`]);
 		expect(compareYaml(twice('x', 'y'), twice('x', 'z')).changes).toEqual([`changed ${web}.env[2].value`]);
+	});
+
+	it('locates a duplicate variable on each side', () => {
+		const [first, other] = ['{name: A, value: x}', '{name: B, value: b}'];
+		const stored = yaml(deployment(`env: [${first}, {name: A, value: old}, ${other}]`));
+		const live = yaml(deployment(`env: [${other}, ${first}, {name: A, value: new}]`));
+		const {changes} = compareResources(stored, live);
+		const {before, after} = changes[0]!.locations!;
+		expect([changes.length, before?.slice(-2), after?.slice(-2)]).toEqual([1, [1, 'value'], [2, 'value']]);
+
+		const document = splitManifest(JSON.stringify(stored))[0]!;
+		const rows = [
+			...renderSideBySide({document, live, changes: changes as DriftChange[]}, {
+				json: value => value,
+			} as Redactor),
+		];
+		expect(rows.filter(({mark}) => mark === 'differs').map(row => [row.stored?.trim(), row.live?.trim()])).toEqual([
+			['value: old', 'value: new'],
+		]);
 	});
 
 	it('identifies which duplicate variable was added or removed', () => {

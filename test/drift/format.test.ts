@@ -160,7 +160,8 @@ describe('formatDrift', () => {
 	it('mentions an unhealthy resource without drift in one line', () => {
 		const health = {
 			status: 'failed',
-			reason: 'its pods crash',
+			reason: 'its pods crash; pod web-1: exit code 1',
+			headline: 'its pods crash',
 			podCount: 1,
 			events: [],
 			log: ['bye'],

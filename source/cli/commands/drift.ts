@@ -1,10 +1,10 @@
 import {inspectDrift} from '../../drift/collect.ts';
 import {formatDrift} from '../../drift/format.ts';
+import {getSidePath} from '../../drift/location.ts';
 import {hasDrifted} from '../../drift/object-state.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
-import type {ApplyOutcome, DriftReport, IgnoreRuleUsage, ObjectDrift} from '../../drift/types.ts';
+import type {ApplyOutcome, DriftField, DriftReport, IgnoreRuleUsage, ObjectDrift} from '../../drift/types.ts';
 import type {Health} from '../../health/types.ts';
-import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -61,10 +61,10 @@ const serializePrediction = ({outcome, reason}: ApplyOutcome, output: Output): S
 
 function serializeResourceDrift(object: ObjectDrift, {output, redactor}: RenderContext): SafeJson {
 	const sides = createDriftRedactors(redactor, object);
-	const serializeSides = ({path, change, before, after}: FieldChange): Readonly<Record<string, SafeJson>> => ({
-		change: safeLiteral(driftChangeNames[change]),
-		stored: toSafeJson(sides.stored(path, before), output.text),
-		live: toSafeJson(sides.live(path, after), output.text),
+	const serializeSides = (field: DriftField): Readonly<Record<string, SafeJson>> => ({
+		change: safeLiteral(driftChangeNames[field.change]),
+		stored: toSafeJson(sides.stored(getSidePath(field, 'before'), field.before), output.text),
+		live: toSafeJson(sides.live(getSidePath(field, 'after'), field.after), output.text),
 	});
 	return {
 		address: output.text(object.address),
@@ -86,9 +86,9 @@ function serializeResourceDrift(object: ObjectDrift, {output, redactor}: RenderC
 			code: output.name(code),
 			...serializeSides(field),
 		})),
-		extras: object.extras.map(({path, after, blame}) => ({
-			path: output.text(formatFieldPath(path)),
-			live: toSafeJson(sides.live(path, after), output.text),
+		extras: object.extras.map(({blame, ...field}) => ({
+			path: output.text(formatFieldPath(field.path)),
+			live: toSafeJson(sides.live(getSidePath(field, 'after'), field.after), output.text),
 			...serializeFieldManager(blame, output),
 		})),
 		warnings: object.warnings.map(({code, message}) => ({code: output.name(code), message: output.text(message)})),

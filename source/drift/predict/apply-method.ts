@@ -47,8 +47,8 @@ type SimulatedField = OutcomeReason & {readonly after: FieldLookup};
 /** `revision` is the rollback target, or null for an upgrade. */
 export type RevisionApply = PlannedApply & {readonly revision: number | null};
 
-/** Predicts the value of any field of an existing resource after an apply. */
-export type ApplySimulator = (path: FieldPath) => SimulatedField;
+/** Predicts the value of any field of an existing resource after an apply. `livePath` defaults to `path`. */
+export type ApplySimulator = (path: FieldPath, livePath?: FieldPath) => SimulatedField;
 
 type ApplyMethodFacts = {
 	/** The major version of the Helm binary, or null if none was found. */

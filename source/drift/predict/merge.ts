@@ -66,14 +66,14 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 			: (!isList(value) && !isMapping(value)) || (ancestor.length > 0 && isOwnedAtomically(entries, ancestor));
 	};
 
-	return path => {
+	return (path, livePath = path) => {
 		const desiredField = lookupNonNullField(desired, path);
-		const liveField = lookupField(live, path);
+		const liveField = lookupField(live, livePath);
 		if (desiredField !== null && areLookupsEqual(desiredField, liveField)) {
 			return {after: desiredField, reason: `${formatManifestReasonPrefix(write.revision)} the live value.`};
 		}
 
-		const otherOwner = otherManagers.find(entry => ownsFieldOrDescendant(entry, path));
+		const otherOwner = otherManagers.find(entry => ownsFieldOrDescendant(entry, livePath));
 		if (desiredField !== null) {
 			return {
 				after: desiredField,
@@ -100,7 +100,7 @@ const simulateServerSideApply = (write: RevisionApply, context: ApplyContext): A
 			return {after: liveField, ...explainOwnership(otherOwner, 'and Helm does not set it')};
 		}
 
-		return entries.some(entry => ownsFieldOrDescendant(entry, path))
+		return entries.some(entry => ownsFieldOrDescendant(entry, livePath))
 			? {after: null, reason: 'Helm owns this field and it is no longer in the manifest, so Helm removes it.'}
 			: {after: liveField, reason: 'Helm neither owns nor sets this field.'};
 	};
@@ -115,9 +115,9 @@ const simulateThreeWayMerge = (write: RevisionApply, {live}: ApplyContext): Appl
 	// If the previous manifest lacks the resource, the base is the new manifest (upgrade) or the live state (rollback).
 	const original =
 		write.previous === null ? (write.revision === null ? desired : live) : encodeStringData(write.previous);
-	return path => {
+	return (path, livePath = path) => {
 		const desiredField = lookupNonNullField(desired, path);
-		const liveField = lookupField(live, path);
+		const liveField = lookupField(live, livePath);
 		if (desiredField !== null && areLookupsEqual(desiredField, liveField)) {
 			return {after: desiredField, reason: `${formatManifestReasonPrefix(write.revision)} the live value.`};
 		}
@@ -179,14 +179,14 @@ const differsAtPath = (before: JsonValue, after: JsonValue, path: FieldPath): bo
 /** For kinds that are not built in, Helm sends only the diff between two manifests and ignores the live state. */
 const simulateTwoWayMerge = (write: RevisionApply, {live}: ApplyContext): ApplySimulator => {
 	const original = write.previous ?? (write.revision === null ? write.desired : live);
-	return path =>
+	return (path, livePath = path) =>
 		differsAtPath(original, write.desired, path)
 			? {
 					after: lookupNonNullField(write.desired, path),
 					reason: 'The old and new manifests differ here, so Helm patches this field.',
 				}
 			: {
-					after: lookupField(live, path),
+					after: lookupField(live, livePath),
 					reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.',
 				};
 };

@@ -3,10 +3,11 @@ import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isMapping, type JsonValue} from '../../shared/json.ts';
 import {managedByLabel, releaseNameAnnotation, releaseNamespaceAnnotation} from '../desired.ts';
+import {getSidePath} from '../location.ts';
 import type {ApplyOutcome} from '../types.ts';
 import type {ApplyContext, HelmApplyMethod, RevisionApply} from './apply-method.ts';
 import {createConflictExplainer, predictConflicts} from './conflicts.ts';
-import {areLookupsEqual, encodeStringData} from './documents.ts';
+import {areLookupsEqual, encodeStringData, formatManifestReasonPrefix} from './documents.ts';
 import {createApplySimulator} from './merge.ts';
 import {
 	validateExclusiveFields,
@@ -41,7 +42,7 @@ const predictResourceOutcome = (
 	{revision, previous, desired}: RevisionApply,
 	{live}: ApplyContext,
 ): ApplyOutcome | null => {
-	const prefix = revision === null ? 'The chart has' : `Revision ${revision} has`;
+	const prefix = formatManifestReasonPrefix(revision);
 	if (live === null) {
 		return desired === null
 			? {outcome: 'survives', reason: `${prefix} no such resource.`}
@@ -81,8 +82,6 @@ const predictResourceOutcome = (
 export type ApplyPredictions = {readonly upgrade: ApplyOutcome; readonly rollback: ApplyOutcome};
 
 type OutcomePredictor = (change: FieldChange) => ApplyOutcome;
-
-export const noRollbackTargetReason = 'There is no revision to roll back to.';
 
 const createOutcome = (status: ApplyOutcome['outcome'], reason: string): ApplyOutcome => ({outcome: status, reason});
 
@@ -131,16 +130,17 @@ const createMethodPredictor = (
 	const simulate = createApplySimulator(method, write, context);
 	const desired = encodeStringData(write.desired);
 	return change => {
-		const path = toLivePath(change.path, write.desired);
+		const path = toLivePath(getSidePath(change, 'before'), write.desired);
+		const livePath = toLivePath(getSidePath(change, 'after'), write.desired);
 		if (conflicts.length > 0) {
-			return {outcome: 'fails', ...explainConflict(path)};
+			return {outcome: 'fails', ...explainConflict(livePath)};
 		}
 
 		if (validationError !== null) {
 			return createOutcome('fails', validationError);
 		}
 
-		const {after, ...reason} = simulate(path);
+		const {after, ...reason} = simulate(path, livePath);
 		if (isOwnershipUnknown && (!write.forced || after === null)) {
 			return createOutcome(
 				'unknown',
@@ -148,7 +148,7 @@ const createMethodPredictor = (
 			);
 		}
 
-		if (areLookupsEqual(after, lookupField(context.live, path))) {
+		if (areLookupsEqual(after, lookupField(context.live, livePath))) {
 			return {outcome: 'survives', ...reason};
 		}
 
@@ -203,7 +203,7 @@ export const createApplyPredictor = (context: ApplyContext): ((change: FieldChan
 			upgrade: createOutcomePredictor({...context.upgrade, revision: null}, context),
 			rollback:
 				context.rollback === null
-					? () => createOutcome('unknown', noRollbackTargetReason)
+					? () => ({outcome: 'unknown', reason: 'There is no revision to roll back to.', lacksTarget: true})
 					: createOutcomePredictor(context.rollback, context),
 		};
 		return {upgrade: predictors.upgrade(change), rollback: predictors.rollback(change)};

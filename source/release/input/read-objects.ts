@@ -8,7 +8,7 @@ import {
 } from '../../kubernetes/object-metadata.ts';
 import {countLineBreaks} from '../../shared/format.ts';
 import {createJsonCursor, skipJsonValue, skipJsonWhitespace} from '../../shared/go-json/reader.ts';
-import {nestingTooDeepMessage, parseHelmYaml} from '../../shared/go-yaml/read.ts';
+import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import {detectRecordKind, getRecordPayload} from '../record/storage-object.ts';
 
@@ -280,10 +280,7 @@ const readYamlValue = (text: string): ParsedValues => {
 				values: [],
 				syntaxErrors: [
 					{
-						message:
-							yaml.message === nestingTooDeepMessage
-								? 'it is nested too deeply'
-								: `invalid YAML: ${yaml.message}`,
+						message: yaml.isTooDeep ? 'it is nested too deeply' : `invalid YAML: ${yaml.message}`,
 						line: countLineBreaks(text.trimEnd().slice(0, yaml.offset)) + 1,
 					},
 				],

@@ -1,5 +1,5 @@
 /** Formats changed fields. Revision diffs, drift and plans all go through `formatFieldChanges`. */
-import {formatFieldPath, type FieldPath} from '../field-path.ts';
+import {formatFieldPath, isPathPrefix, isPlainPathKey, type FieldPath} from '../field-path.ts';
 import {asList, isList, type JsonValue} from '../json.ts';
 import {printYaml} from '../print-yaml.ts';
 import {stripControlCharacters} from '../safe-text.ts';
@@ -164,7 +164,12 @@ export function formatFieldChanges(changes: readonly NotedChange[], options: Fie
 }
 
 /** Leaves out the part of a path that every pod template shares. */
-export const formatShortPath = (path: FieldPath): string =>
-	formatFieldPath(path)
-		.replace(/^spec\.template\.spec\./u, '')
-		.replace(/^spec\.template\.metadata\./u, 'pod ');
+export function formatShortPath(path: FieldPath): string {
+	const rest = formatFieldPath(path.slice(3));
+	// A quoted key cannot start a path.
+	if (!isPathPrefix(['spec', 'template'], path) || typeof path[3] !== 'string' || !isPlainPathKey(path[3])) {
+		return formatFieldPath(path);
+	}
+
+	return path[2] === 'spec' ? rest : path[2] === 'metadata' ? `pod ${rest}` : formatFieldPath(path);
+}

@@ -31,7 +31,7 @@ import {
 import {createScannerState, findForbiddenCharacter, type ScannerState, type Token, type TokenKind} from './scanner.ts';
 import {peekToken, takeToken} from './tokens.ts';
 
-export const nestingTooDeepMessage = 'the maximum nesting depth was exceeded';
+const nestingTooDeepMessage = 'the maximum nesting depth was exceeded';
 
 /** Helm allows 10,000 levels, but each level costs several stack frames here, and real resources stay below 100. */
 const maxNestingDepth = 400;
@@ -96,6 +96,7 @@ function parseNodeContent(
 	}
 
 	if (composer.depth >= maxNestingDepth) {
+		composer.scan.error ??= {message: nestingTooDeepMessage, offset: token.start, isTooDeep: true};
 		return failParse(composer, nestingTooDeepMessage, token.start);
 	}
 
@@ -214,7 +215,7 @@ export type HelmYamlResult =
 			readonly rounded: readonly number[];
 			readonly ambiguous: readonly number[];
 	  }
-	| {readonly ok: false; readonly message: string; readonly offset: number};
+	| {readonly ok: false; readonly message: string; readonly offset: number; readonly isTooDeep?: true};
 
 /**
  * Parses the first YAML document as Helm does. Verified against go-yaml v2 and sigs.k8s.io/yaml on fixtures and
@@ -228,7 +229,7 @@ export function parseHelmYaml(text: string, options: {readonly withRanges?: bool
 		return parseFirstDocument(text, options.withRanges ?? false);
 	} catch (error) {
 		if (error instanceof RangeError) {
-			return {ok: false, message: nestingTooDeepMessage, offset: 0}; // The call stack overflowed.
+			return {ok: false, message: nestingTooDeepMessage, offset: 0, isTooDeep: true}; // The call stack overflowed.
 		}
 
 		throw error;

@@ -123,7 +123,7 @@ export type Token = {
 	readonly key: PossibleKey | null;
 };
 
-type YamlSyntaxError = {readonly message: string; readonly offset: number};
+type YamlSyntaxError = {readonly message: string; readonly offset: number; readonly isTooDeep?: true};
 
 export type ScannerState = {
 	readonly text: string;

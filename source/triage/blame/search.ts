@@ -1,4 +1,5 @@
 /** Searches revisions and manual edits for the changes that fit a failure. */
+import {getSidePath} from '../../drift/location.ts';
 import {isPersonManager} from '../../drift/managed-fields/managers.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -90,7 +91,10 @@ function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
 function describeManualEdit(facts: Facts, edit: ManualEdit): Change {
 	const {resource, path, blame} = edit;
 	const redact = createDriftRedactors(facts.redactor, resource);
-	const [before, after] = [formatValue(redact.stored(path, edit.before)), formatValue(redact.live(path, edit.after))];
+	const [before, after] = [
+		formatValue(redact.stored(getSidePath(edit, 'before'), edit.before)),
+		formatValue(redact.live(getSidePath(edit, 'after'), edit.after)),
+	];
 	const {kind, namespace, name} = resource;
 	const time = blame?.time ?? null;
 	return {
