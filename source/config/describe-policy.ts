@@ -1,6 +1,7 @@
 import {buildTimeoutFlag, buildWaitFlags} from '../helm/command.ts';
 import {helmTimeoutPattern} from '../helm/options.ts';
 import type {HelmBinary} from '../helm/types.ts';
+import {compact} from '../shared/compact.ts';
 import {formatGoDuration} from '../shared/time.ts';
 import {settingsByOperation, type Policy, type PolicySource} from './policy.ts';
 
@@ -85,26 +86,24 @@ export const buildUpgradePolicyFlags = (policy: Policy, helm: HelmBinary | null)
 	const isConfigured = (name: (typeof configured)[number]): boolean => configured.includes(name);
 	const rollsBackOnFailure = policy.onFailure.value === 'rollback';
 	const waits = isConfigured('wait') || (isConfigured('waitForJobs') && policy.waitForJobs.value);
+	const overridesWait = rollsBackOnFailure && isConfigured('wait') && policy.wait.value === 'hookOnly';
 	return {
-		flags: [
-			...(isConfigured('timeout') ? [buildTimeoutFlag({timeout: policy.timeout.value})] : []),
+		flags: compact([
+			isConfigured('timeout') && buildTimeoutFlag({timeout: policy.timeout.value}),
 			...(waits ? buildWaitFlags(helm, {wait: policy.wait.value, waitForJobs: policy.waitForJobs.value}) : []),
-			...(isConfigured('noHooks') && policy.noHooks.value ? ['--no-hooks'] : []),
-			...(isConfigured('historyMax') ? [`--history-max=${policy.historyMax.value}`] : []),
-			...(rollsBackOnFailure ? [getRollbackOnFailureFlag(helm)] : []),
-			...(isConfigured('cleanupOnFail') && policy.cleanupOnFail.value ? ['--cleanup-on-fail'] : []),
-		],
+			isConfigured('noHooks') && policy.noHooks.value && '--no-hooks',
+			isConfigured('historyMax') && `--history-max=${policy.historyMax.value}`,
+			rollsBackOnFailure && getRollbackOnFailureFlag(helm),
+			isConfigured('cleanupOnFail') && policy.cleanupOnFail.value && '--cleanup-on-fail',
+		]),
 		sources: [...new Set(configured.map(name => formatPolicySource(policy[name].source)))],
-		notes: [
-			...(rollsBackOnFailure && isConfigured('wait') && policy.wait.value === 'hookOnly'
-				? [
-						`${getRollbackOnFailureFlag(helm)} makes Helm wait ` +
-							`(${(helm?.major ?? 3) >= 4 ? 'watcher' : '--wait'}) even though ` +
-							`${formatPolicySource(policy.wait.source)} sets hookOnly`,
-					]
-				: []),
-			...[describeZeroTimeout(policy, helm)].filter(note => note !== null),
-		],
+		notes: compact([
+			overridesWait &&
+				`${getRollbackOnFailureFlag(helm)} makes Helm wait ` +
+					`(${(helm?.major ?? 3) >= 4 ? 'watcher' : '--wait'}) even though ` +
+					`${formatPolicySource(policy.wait.source)} sets hookOnly`,
+			describeZeroTimeout(policy, helm),
+		]),
 	};
 };
 

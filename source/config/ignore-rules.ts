@@ -1,6 +1,14 @@
-import {formatPathScalar, resolveFieldPath, type FieldPathSegment} from '../shared/field-path.ts';
+import type {ResourceAddress} from '../manifest/address.ts';
+import {
+	formatPathScalar,
+	lookupSegment,
+	resolveFieldPath,
+	type FieldLookup,
+	type FieldPathSegment,
+} from '../shared/field-path.ts';
 import {matchesGlob, type Glob} from '../shared/glob.ts';
-import {isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {splitJsonPointer} from '../shared/json-patch.ts';
+import {asList, isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
 
 /** A JSON Pointer token (a key or an index), or a selector that matches a list item by merge keys or by value. */
 type PatternSegment =
@@ -23,17 +31,9 @@ const rejectPattern = (why: string): FieldPatternResult => ({ok: false, why});
 /** In RFC 6901, `~0` escapes a tilde and `~1` a slash. Any other use of `~` is invalid. */
 const parseJsonPointer = (text: string): FieldPatternResult => {
 	const invalidEscape = /~(?![01])/u.exec(text);
+	const steps = splitJsonPointer(text).map(token => ({kind: 'token', text: token}) as const);
 	return invalidEscape === null
-		? {
-				ok: true,
-				value: {
-					text,
-					steps: text
-						.split('/')
-						.slice(1)
-						.map(token => ({kind: 'token', text: token.replaceAll('~1', '/').replaceAll('~0', '~')})),
-				},
-			}
+		? {ok: true, value: {text, steps}}
 		: rejectPattern(
 				`has an invalid ~ escape at character ${invalidEscape.index + 1}; use ~0 for a tilde or ~1 for a slash`,
 			);
@@ -42,14 +42,6 @@ const parseJsonPointer = (text: string): FieldPatternResult => {
 /** Matches the first segment of a dotted field path. */
 const pathSegmentPattern =
 	/^(?:(?<dot>\.?)(?<key>[$A-Z_a-z][\w$-]*)|\[(?<quoted>"(?:[^"\\]|\\.)*")\]|\[(?<position>\d+)\]|\[=(?<item>[^\]]*)\]|\[(?<keys>[^"=\]]+=[^\]]*)\])/u;
-
-const parseQuotedKey = (text: string): string | null => {
-	try {
-		return JSON.parse(text) as string;
-	} catch {
-		return null;
-	}
-};
 
 const parseKeySelector = (text: string): PatternSegment => ({
 	kind: 'keys',
@@ -72,7 +64,7 @@ const parseDottedPath = (text: string): FieldPatternResult => {
 	while (rest !== '') {
 		const found = pathSegmentPattern.exec(rest);
 		const {dot, key, quoted, position, item, keys} = found?.groups ?? {};
-		const token = quoted === undefined ? (key ?? position) : parseQuotedKey(quoted);
+		const token = quoted === undefined ? (key ?? position) : (parseJson(quoted) as string | null);
 		const isMisplacedDot = key !== undefined && (dot === '') !== (steps.length === 0);
 		if (found === null || token === null || isMisplacedDot) {
 			return rejectPattern(
@@ -137,10 +129,7 @@ export const matchesPathSegment = (
 		return step.kind === 'token' && step.text === segment;
 	}
 
-	const [storedList, liveList] = [stored, live].map(side => (isList(side) ? side : [])) as [
-		readonly JsonValue[],
-		readonly JsonValue[],
-	];
+	const [storedList, liveList] = [asList(stored), asList(live)];
 	const [storedIndex, liveIndex] = [findIndexBySegment(stored, segment), findIndexBySegment(live, segment)];
 	if (step.kind !== 'token') {
 		return [storedList[storedIndex], liveList[liveIndex]].some(
@@ -155,27 +144,14 @@ export const matchesPathSegment = (
 };
 
 /** Returns the value that a pattern selects, or null if there is none. */
-export const lookupPattern = (
-	root: JsonValue,
-	steps: readonly PatternSegment[],
-): {readonly value: JsonValue} | null => {
-	let value = root;
-	for (const step of steps) {
-		if (isList(value)) {
-			const position = findIndexByPattern(value, step);
-			if (position === -1) {
-				return null;
-			}
-
-			value = value[position]!;
-		} else if (step.kind === 'token' && isMapping(value) && Object.hasOwn(value, step.text)) {
-			value = value[step.text]!;
-		} else {
-			return null;
-		}
+export const lookupPattern = (root: JsonValue, [step, ...rest]: readonly PatternSegment[]): FieldLookup => {
+	if (step === undefined) {
+		return {value: root};
 	}
 
-	return {value};
+	const segment = isList(root) ? findIndexByPattern(root, step) : step.kind === 'token' ? step.text : -1;
+	const found = lookupSegment(root, segment);
+	return found && lookupPattern(found.value, rest);
 };
 
 const isNullOrEmpty = (value: JsonValue): boolean =>
@@ -209,12 +185,7 @@ export const omitPattern = (value: JsonValue, [step, ...rest]: readonly PatternS
 };
 
 /** Null matches anything. An empty group is the core group; an empty namespace matches cluster-scoped resources. */
-export type IgnoreRuleTarget = {
-	readonly group: Glob | null;
-	readonly kind: Glob | null;
-	readonly namespace: Glob | null;
-	readonly name: Glob | null;
-};
+export type IgnoreRuleTarget = Readonly<Record<keyof ResourceAddress, Glob | null>>;
 
 /** A `drift.ignore` entry from the config file. */
 export type IgnoreRule = {
@@ -228,14 +199,7 @@ export type IgnoreRule = {
 	readonly reason: string | null;
 };
 
-export type IgnoreRuleSubject = {
-	readonly group: string;
-	readonly kind: string;
-	readonly namespace: string | null;
-	readonly name: string;
-};
-
-export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: IgnoreRuleSubject): boolean =>
+export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: ResourceAddress): boolean =>
 	matchesGlob(target.group, group) &&
 	matchesGlob(target.kind, kind) &&
 	matchesGlob(target.namespace, namespace ?? '') &&

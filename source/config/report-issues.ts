@@ -54,16 +54,17 @@ export function listConfigSections(): ReadonlyMap<string, readonly string[]> {
 }
 
 /** Prefers the sections of the `release` block, policy or entry that the misplaced key appears in. */
-function findSectionsForKey(key: string, path: string): readonly string[] {
+function findSectionsForKey(key: string, [first, second]: ConfigPath): readonly string[] {
 	const sections = [...listConfigSections()].filter(([, keys]) => keys.includes(key)).map(([name]) => name);
-	const root = /^(?:release|policies\.[^.[]+|releases\[\d+\])(?=$|[.[])/u.exec(path)?.[0];
+	const roots = {release: 'release', policies: `policies.${String(second)}`, releases: `releases[${String(second)}]`};
+	const root = first === 'release' || first === 'policies' || first === 'releases' ? roots[first] : undefined;
 	const nearby = sections.filter(name => /^release(?:$|\.)/u.test(name));
 	return root === undefined || nearby.length === 0
 		? sections.map(name => (name === '' ? 'the top level of the file' : name))
 		: nearby.map(name => root + name.slice('release'.length));
 }
 
-function describeUnknownKey(key: string, {name}: ConfigField, allowed: readonly string[]): string {
+function describeUnknownKey(key: string, {name}: ConfigField, path: ConfigPath, allowed: readonly string[]): string {
 	const message = `unknown key ${JSON.stringify(key)} in ${name}; allowed keys: ${joinWithAnd(allowed)}`;
 	// The documentation writes keys such as `wait.jobs`, which must be nested mappings in the file.
 	const [first, ...rest] = key.split('.');
@@ -71,7 +72,7 @@ function describeUnknownKey(key: string, {name}: ConfigField, allowed: readonly 
 		return `${message}. Write it as ${first!}: ${rest.map(part => `{${part}: `).join('')}…${'}'.repeat(rest.length)}`;
 	}
 
-	const sections = findSectionsForKey(key, name);
+	const sections = findSectionsForKey(key, path);
 	const suggestion = suggestClosestMatch(key, allowed);
 	const hints = [
 		...(suggestion === null ? [] : [`Did you mean ${suggestion}?`]),
@@ -119,7 +120,7 @@ export function reportIssue(issue: z.core.$ZodIssue, {locate, report}: ConfigSou
 	if (issue.code === 'unrecognized_keys') {
 		const allowed = listAllowedKeys(configSchema, issue.path);
 		for (const key of issue.keys) {
-			report(locate([...issue.path, key]).keyAt, describeUnknownKey(key, field, allowed));
+			report(locate([...issue.path, key]).keyAt, describeUnknownKey(key, field, issue.path, allowed));
 		}
 	} else if (issue.code === 'invalid_key') {
 		const {name} = locate(issue.path.slice(0, -1));

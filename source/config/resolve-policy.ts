@@ -13,7 +13,6 @@ import {
 	type PolicyOperation,
 	type PolicySetting,
 	type PolicySettingName,
-	type PolicySource,
 	type PolicyTree,
 	type ReleasePolicies,
 } from './policy.ts';
@@ -113,14 +112,8 @@ export const findSettingInLayers = <Name extends PolicySettingName>(
 	}
 
 	const findInSection = (section: keyof PolicyTree): LayerSetting<PolicyValues[Name]> | null => {
-		for (const layer of layers.toReversed()) {
-			const configured = layer.tree[section][name];
-			if (configured !== null) {
-				return {layer, written: configured};
-			}
-		}
-
-		return null;
+		const layer = layers.findLast(({tree}) => tree[section][name] !== null);
+		return layer === undefined ? null : {layer, written: layer.tree[section][name]!};
 	};
 
 	return findInSection(operation) ?? findInSection('wide');
@@ -152,15 +145,8 @@ export const resolvePolicy = (
 			};
 		}
 
-		const {layer, written: configured} = found;
-		const source: PolicySource = {
-			kind: layer.kind,
-			name: layer.name,
-			file: policies.file,
-			line: configured.line,
-			key: configured.key,
-		};
-		return {value: configured.value, source};
+		const {value, line, key} = found.written;
+		return {value, source: {kind: found.layer.kind, name: found.layer.name, file: policies.file, line, key}};
 	});
 };
 

@@ -45,25 +45,19 @@ const findWaitConflicts = (policies: ReleasePolicies): readonly WaitConflict[] =
  * Returns null for a pattern that matches everything. `*` does not for contexts, since a connection may have no
  * context.
  */
-const normalizeMatchPattern = (part: keyof PolicyMatch, pattern: PolicyMatch[keyof PolicyMatch]): string | null =>
+const normalizeMatchPattern = (part: keyof PolicyMatch, {[part]: pattern}: PolicyMatch): string | null =>
 	pattern === null || (part !== 'context' && /^\*+$/u.test(pattern.text)) ? null : pattern.text;
-
-const toMatchKey = (parts: ReadonlyArray<string | null>): string => JSON.stringify(parts);
 
 /**
  * Lists the keys of matches that would shadow this one, where each field is either identical or matches everything.
  * Other overlapping globs are not detected.
  */
-const listShadowingMatchKeys = ({context, namespace, name}: PolicyMatch): readonly string[] => {
-	const current = {
-		context: normalizeMatchPattern('context', context),
-		namespace: normalizeMatchPattern('namespace', namespace),
-		name: normalizeMatchPattern('name', name),
-	};
-	const contexts = current.context === null ? [null] : [current.context, '*', null];
+const listShadowingMatchKeys = (match: PolicyMatch): readonly string[] => {
+	const context = normalizeMatchPattern('context', match);
+	const contexts = context === null ? [null] : [context, '*', null];
 	return contexts.flatMap(item =>
-		[current.namespace, null].flatMap(namespaceGlob =>
-			[current.name, null].map(nameGlob => toMatchKey([item, namespaceGlob, nameGlob])),
+		[normalizeMatchPattern('namespace', match), null].flatMap(namespace =>
+			[normalizeMatchPattern('name', match), null].map(name => JSON.stringify([item, namespace, name])),
 		),
 	);
 };

@@ -15,6 +15,7 @@ import type {Session} from '../session/types.ts';
 import {isJsonEqual} from '../shared/json.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
+import {findMaxOrNull} from '../shared/time.ts';
 import {
 	compareDocuments,
 	compareDocumentsAsText,
@@ -29,8 +30,6 @@ import {compareValues} from './values.ts';
 
 type DiffRevisions = {readonly before: ReadableRevision; readonly after: ReadableRevision};
 
-const maxOrNull = (numbers: readonly number[]): number | null => (numbers.length === 0 ? null : Math.max(...numbers));
-
 /**
  * Selects the revisions to compare. Defaults to the two newest release records, regardless of their status.
  *
@@ -42,7 +41,7 @@ const selectDiffRevisions = (
 ): Result<DiffRevisions> => {
 	const {name} = history.release;
 	const numbers = history.revisions.map(({revision}) => revision).filter(revision => revision !== null);
-	const afterNumber = after ?? maxOrNull(numbers);
+	const afterNumber = after ?? findMaxOrNull(numbers);
 	if (afterNumber === null) {
 		return fail(
 			'not-found',
@@ -51,7 +50,7 @@ const selectDiffRevisions = (
 		);
 	}
 
-	const beforeNumber = before ?? maxOrNull(numbers.filter(number => number < afterNumber));
+	const beforeNumber = before ?? findMaxOrNull(numbers.filter(number => number < afterNumber));
 	if (beforeNumber === null) {
 		return fail(
 			'not-found',

@@ -127,18 +127,11 @@ const createObjectDiff = (
 };
 
 /** Represents an added or removed resource as one change. An unparseable document produces no changes. */
-const createResourceChange = (value: JsonValue, change: 'added' | 'removed'): readonly LocatedChange[] =>
-	value === null
-		? []
-		: [
-				{
-					path: [],
-					change,
-					before: change === 'removed' ? value : null,
-					after: change === 'added' ? value : null,
-					locations: {before: change === 'removed' ? [] : null, after: change === 'added' ? [] : null},
-				},
-			];
+const createResourceChange = (value: JsonValue, change: 'added' | 'removed'): readonly LocatedChange[] => {
+	const sides = change === 'added' ? {before: null, after: value} : {before: value, after: null};
+	const locations = change === 'added' ? {before: null, after: []} : {before: [], after: null};
+	return value === null ? [] : [{path: [], change, ...sides, locations}];
+};
 
 const diffAddedOrRemoved = (pair: DocumentPair): ObjectDiff | null => {
 	if (pair.before !== null && pair.after !== null) {
@@ -146,9 +139,7 @@ const diffAddedOrRemoved = (pair: DocumentPair): ObjectDiff | null => {
 	}
 
 	const state = pair.after === null ? 'removed' : 'added';
-	const {
-		document: {value},
-	} = (pair.after ?? pair.before)!;
+	const {value} = (pair.after ?? pair.before)!.document;
 	return createObjectDiff(pair, {
 		state,
 		why: value === null ? 'The document cannot be parsed, so its fields are unknown.' : null,

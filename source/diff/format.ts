@@ -20,7 +20,7 @@ import {
 	toOverviewRows,
 } from './condense.ts';
 import {hasChartChanged, hasDifferences} from './summary.ts';
-import type {DiffHighlight, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
+import type {DiffHighlight, DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
 /** Returns the change with both values redacted. */
 type ChangeRedactor = (change: LocatedChange) => FieldChange;
@@ -145,15 +145,8 @@ function formatValuesDiff({values}: RevisionDiff, options: DiffFormatOptions): R
 	];
 }
 
-export const formatDiffSummary = ({
-	objects,
-	equal,
-	differs,
-	added,
-	removed,
-	values,
-	complete,
-}: RevisionDiff['summary']): string => {
+export const formatDiffSummary = (summary: DiffSummary): string => {
+	const {objects, equal, differs, added, removed, values, complete} = summary;
 	const states = Object.entries({changed: differs, added, removed, unchanged: equal})
 		.filter(([, count]) => count > 0)
 		.map(([state, count]) => `${count} ${state}`);
@@ -179,41 +172,28 @@ const startsRollout = (object: ObjectDiff): boolean => {
 
 const formatOverview = (diff: RevisionDiff, limit: number): readonly StyledLine[] => {
 	const {objects, chart, images, replicas} = diff;
-	const rows = (label: string, items: readonly string[]) =>
-		toOverviewRows(label, limitItems([...new Set(items)], limit));
+
 	const getName = (object: ObjectDiff): string =>
 		object.address === null ? formatResourceTitle(object) : shortenAddress(object.address);
 	const list = (matches: (object: ObjectDiff) => boolean): readonly string[] =>
 		objects.filter(object => !object.hook && matches(object)).map(object => getName(object));
-	const formatChange = ({before, after}: DiffHighlight): string => `${before ?? '(none)'} → ${after ?? '(none)'}`;
+	const formatReplicas = ({address, path, before, after}: DiffHighlight): string =>
+		`${shortenAddress(address ?? 'unnamed')} ${formatFieldPath(path)} ${before ?? '(none)'} → ${after ?? '(none)'}`;
 	const jobs = hasDifferences(diff) ? objects.filter(object => object.hook && getKind(object) === 'Job') : [];
-	return [
-		...rows(
-			'Removed',
-			list(({state}) => state === 'removed'),
+	const itemsByLabel = {
+		Removed: list(({state}) => state === 'removed'),
+		Added: list(({state}) => state === 'added'),
+		Chart: hasChartChanged(diff) ? [formatChartChange(chart)] : [],
+		Images: images.map(({before, after}) =>
+			formatImageChange(String(before ?? '(none)'), String(after ?? '(none)')),
 		),
-		...rows(
-			'Added',
-			list(({state}) => state === 'added'),
-		),
-		...rows('Chart', hasChartChanged(diff) ? [formatChartChange(chart)] : []),
-		...rows(
-			'Images',
-			images.map(({before, after}) => formatImageChange(String(before ?? '(none)'), String(after ?? '(none)'))),
-		),
-		...rows(
-			'Replicas',
-			replicas.map(
-				change =>
-					`${shortenAddress(change.address ?? 'unnamed')} ${formatFieldPath(change.path)} ${formatChange(change)}`,
-			),
-		),
-		...rows('Restarts', list(startsRollout)),
-		...rows(
-			'Hooks',
-			jobs.map(job => `${getName(job)} (${job.state})`),
-		),
-	].map(({label, text}) => createStyledLine(`${label.padEnd(overviewLabelWidth)}${text}`));
+		Replicas: replicas.map(change => formatReplicas(change)),
+		Restarts: list(startsRollout),
+		Hooks: jobs.map(job => `${getName(job)} (${job.state})`),
+	};
+	return Object.entries(itemsByLabel)
+		.flatMap(([label, items]) => toOverviewRows(label, limitItems([...new Set(items)], limit)))
+		.map(({label, text}) => createStyledLine(`${label.padEnd(overviewLabelWidth)}${text}`));
 };
 
 const formatCondensedResources = (

@@ -1,6 +1,5 @@
 import type {InferredListTypes} from '../drift/merge-keys.ts';
 import {walkLeafFields, type LeafField} from '../drift/walk.ts';
-import type {LocatedChange} from '../shared/diff/change.ts';
 import {formatFieldPath, toSchemaPath, type FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {getDocumentGroupKind} from './documents.ts';
@@ -50,14 +49,7 @@ const selectImage: LeafSelector = ({path, value}) =>
 const selectReplicaCount: LeafSelector = ({path, value}) =>
 	(typeof value === 'number' || typeof value === 'string') && replicaFieldNames.has(path.at(-1)) ? value : null;
 
-const selectLeaves = (
-	value: JsonValue,
-	{
-		object,
-		change: {path},
-		take: select,
-	}: {readonly object: ObjectDiff; readonly change: LocatedChange; readonly take: LeafSelector},
-): SelectedLeaves => {
+const selectLeaves = (value: JsonValue, object: ObjectDiff, path: FieldPath, select: LeafSelector): SelectedLeaves => {
 	const schemaContext = {...getDocumentGroupKind((object.after ?? object.before)!), proven: emptyListTypes};
 	const leaves = value === null ? [] : [...walkLeafFields(value, schemaContext, path, toSchemaPath(path))];
 	return new Map(
@@ -71,9 +63,8 @@ const selectLeaves = (
 const findResourceHighlights = (object: ObjectDiff, select: LeafSelector): readonly DiffHighlight[] => {
 	const highlights = new Map<string, DiffHighlight>();
 	for (const change of object.changes) {
-		const [before, after] = [change.before, change.after].map(value =>
-			selectLeaves(value, {object, change, take: select}),
-		) as [SelectedLeaves, SelectedLeaves];
+		const before = selectLeaves(change.before, object, change.path, select);
+		const after = selectLeaves(change.after, object, change.path, select);
 		for (const name of new Set([...before.keys(), ...after.keys()])) {
 			const [oldLeaf, newLeaf] = [before.get(name) ?? null, after.get(name) ?? null];
 			if (oldLeaf?.value !== newLeaf?.value) {
@@ -90,16 +81,10 @@ const findResourceHighlights = (object: ObjectDiff, select: LeafSelector): reado
 	return highlights.values().toArray();
 };
 
-function collectHighlights(objects: readonly ObjectDiff[], select: LeafSelector): readonly DiffHighlight[] {
-	const highlights: DiffHighlight[] = [];
-	for (const object of objects) {
-		if (!dataKinds.has((object.after ?? object.before)!.kind)) {
-			highlights.push(...findResourceHighlights(object, select));
-		}
-	}
-
-	return highlights;
-}
+const collectHighlights = (objects: readonly ObjectDiff[], select: LeafSelector): readonly DiffHighlight[] =>
+	objects
+		.filter(({before, after}) => !dataKinds.has((after ?? before)!.kind))
+		.flatMap(object => findResourceHighlights(object, select));
 
 /** Finds image changes in workloads, custom resources and hooks. */
 export const findImageChanges = (objects: readonly ObjectDiff[]): readonly DiffHighlight[] =>

@@ -1,6 +1,7 @@
 import type {ChartIdentity} from '../helm/types.ts';
 import type {ManifestDocument, ManifestError} from '../manifest/types.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
+import type {DecodeError} from '../release/record/types.ts';
 import type {LocatedChange, Sides} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
@@ -38,12 +39,8 @@ export type ValuesDiff = {
 /** A changed image or replica count. The value is null on a side that lacks the field. */
 export type DiffHighlight = Sides<string | number | null> & {readonly address: string | null; readonly path: FieldPath};
 
-export type DiffSummary = {
+export type DiffSummary = Readonly<Record<DiffState, number>> & {
 	readonly objects: number;
-	readonly equal: number;
-	readonly differs: number;
-	readonly added: number;
-	readonly removed: number;
 	/** The number of changed fields. An added or removed resource counts as one. */
 	readonly changes: number;
 	readonly values: number;
@@ -64,11 +61,6 @@ export type RevisionDiff = {
 	readonly images: readonly DiffHighlight[];
 	readonly replicas: readonly DiffHighlight[];
 	/** Non-fatal decode errors in the two release records. */
-	readonly errors: ReadonlyArray<{
-		readonly revision: number | null;
-		readonly code: string;
-		readonly message: string;
-		readonly hint: string;
-	}>;
+	readonly errors: ReadonlyArray<Pick<DecodeError, 'code' | 'message' | 'hint'> & {readonly revision: number | null}>;
 	readonly summary: DiffSummary;
 };

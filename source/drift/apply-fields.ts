@@ -1,13 +1,12 @@
 /** Builds the state of a live resource after some of its fields are set to the manifest. */
-import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {alignByListType, type ItemPair} from '../shared/diff/align-lists.ts';
 import {isSameSegment, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import {asList, asMapping, getOwnField, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {readManagedFields} from './managed-fields/parse.ts';
-import {getListType, inferListTypes} from './merge-keys.ts';
+import {getListType} from './merge-keys.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {IgnoredDifference} from './types.ts';
-import type {SchemaContext} from './walk.ts';
+import {getSchemaContext, type SchemaContext} from './walk.ts';
 
 export type FieldSelection = {
 	/** The fields that take their value from the manifest, or are removed if it lacks them. */
@@ -116,15 +115,7 @@ function merge(position: Position, schema: SchemaContext): JsonValue {
 
 /** Walks both resources together, so that no position in one list is used for the other. */
 export function applyFields(wanted: JsonValue, live: JsonValue, {changed, kept}: FieldSelection): JsonValue {
-	const {apiVersion, kind} = getLiveObjectName(live);
-	return merge(
-		{
-			wanted: encodeStringData(wanted),
-			live,
-			shape: [],
-			changed: changed.map(path => truncateAtListIndex(path)),
-			kept,
-		},
-		{group: getApiGroup(apiVersion), kind, proven: inferListTypes(readManagedFields(live))},
-	);
+	const position = {wanted: encodeStringData(wanted), live, shape: [], kept};
+	const schema = getSchemaContext(live, readManagedFields(live));
+	return merge({...position, changed: changed.map(path => truncateAtListIndex(path))}, schema);
 }

@@ -108,12 +108,8 @@ async function* compareRelease(
 	{history, chosen, server, logs}: CompareReleaseOptions,
 	signal: AbortSignal,
 ): AsyncTask<DriftReport> {
-	const {
-		cluster,
-		redactor,
-		location,
-		config: {ignore: ignoreRules},
-	} = session;
+	const {cluster, redactor, location} = session;
+	const ignoreRules = session.config.ignore;
 	const release = history.release.name;
 	const namespace = getTargetNamespace(history.release) ?? location.namespace;
 	yield createProgressStep('discovering API resources');
@@ -124,11 +120,8 @@ async function* compareRelease(
 
 	const servedKinds = discovery.value?.kinds ?? null;
 	yield createProgressStep('reading the manifest');
-	const {
-		objects,
-		invalid: invalidDocuments,
-		hooks,
-	} = await readStoredManifest(session, chosen.release, {namespace, served: servedKinds}, signal);
+	const scope = {release, namespace, served: servedKinds};
+	const {objects, invalid, hooks} = await readStoredManifest(session, chosen.release, scope, signal);
 	const kinds = await listKindsInHistory(history);
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
 	prefetchHealthInputs(cluster, objects, signal);
@@ -137,25 +130,18 @@ async function* compareRelease(
 	const [liveResults, related, createPredictor, helmRelease] = await Promise.all([
 		cluster.read(objects, signal),
 		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
-		prepareApplyPredictions(session, history, {release, namespace, served: servedKinds}, signal),
+		prepareApplyPredictions(session, history, scope, signal),
 		fluxReader && readHelmRelease(fluxReader, history),
 	]);
-	const toDryRunTarget = (object: ManifestObject, index: number): DriftDryRunTarget => {
-		const result = liveResults[index]!;
-		return {
-			address: object.address,
-			desired: toDesiredObject(object, {release, namespace}),
-			live: result.ok && result.value.found === 'here' ? result.value.value : null,
-		};
-	};
-
-	const dryRuns = server
-		? yield* runDriftDryRuns(
-				cluster,
-				objects.map((object, index) => toDryRunTarget(object, index)),
-				signal,
-			)
-		: ok(null);
+	const liveObjects = liveResults.map(result =>
+		result.ok && result.value.found === 'here' ? result.value.value : null,
+	);
+	const toDryRunTarget = (object: ManifestObject, index: number): DriftDryRunTarget => ({
+		address: object.address,
+		desired: toDesiredObject(object, scope),
+		live: liveObjects[index] ?? null,
+	});
+	const dryRuns = server ? yield* runDriftDryRuns(cluster, objects.map(toDryRunTarget), signal) : ok(null);
 	if (!dryRuns.ok) {
 		return dryRuns;
 	}
@@ -164,10 +150,7 @@ async function* compareRelease(
 		release,
 		namespace,
 		clusterContext: {
-			...indexAutoscalers([
-				...related.autoscalers,
-				...liveResults.map(result => (result.ok && result.value.found === 'here' ? result.value.value : null)),
-			]),
+			...indexAutoscalers([...related.autoscalers, ...liveObjects]),
 			deployedAt: getDeployTime(history, chosen),
 		},
 		evaluate: createPredictor,
@@ -202,18 +185,10 @@ async function* compareRelease(
 	}
 
 	const observed = compared.map(object => ({...object, health: health.value.health.get(object.address) ?? null}));
-	const sequence = chosen.release.sequenced
-		? await readSequence(
-				session,
-				{
-					release: chosen.release,
-					namespace,
-					observations: toObservations(observed, history, chosen.release),
-					reverse: false,
-				},
-				signal,
-			)
-		: undefined;
+	const observations = chosen.release.sequenced ? toObservations(observed, history, chosen.release) : undefined;
+	const sequence =
+		observations &&
+		(await readSequence(session, {release: chosen.release, namespace, observations, reverse: false}, signal));
 	const withHealth = markWaitingResources(observed, sequence);
 	return ok({
 		release: {...history.release, revision: chosen.revision.revision},
@@ -224,7 +199,7 @@ async function* compareRelease(
 		rulesFile: ignoreRules.file,
 		rules: summarizeRuleUsage(ignoreRules, withHealth),
 		unknown: [
-			...invalidDocuments.map(({line, errors}) => ({
+			...invalid.map(({line, errors}) => ({
 				what: `The document at line ${line} of the stored manifest: ${errors[0]?.message ?? 'it cannot be parsed.'}`,
 				verb: null,
 			})),

@@ -13,6 +13,7 @@ import {
 import {recommendRevision} from '../release/history/rollback-target.ts';
 import type {History, Revision} from '../release/history/types.ts';
 import type {CachedSession} from '../session/types.ts';
+import {compact} from '../shared/compact.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
 import type {ChangeType, FieldChange} from '../shared/diff/change.ts';
 import type {JsonValue} from '../shared/json.ts';
@@ -29,7 +30,7 @@ import {describeForeignOwner, getDriftState, normalizeOwnership, type UnlistedRe
 import {isInHelmScheme, predictApplyMethods} from './predict/apply-method.ts';
 import {createApplyPredictor, type ApplyPredictions} from './predict/next-operation.ts';
 import {compareWithDryRun, findOwnerInConflicts} from './server-diff.ts';
-import type {DriftWarning, IgnoredDifference, ObjectDrift} from './types.ts';
+import type {DriftWarning, ObjectDrift} from './types.ts';
 
 type PredictionResource = Pick<ManifestObject, 'address' | 'apiVersion' | 'kind' | 'namespace'> & {
 	/** The stored document with Helm's metadata, or null if the resource is not in the manifest. */
@@ -94,15 +95,8 @@ export const prepareApplyPredictions = async (
 		}
 
 		const stored = await documents(getRevisionManifest(revision) ?? '', signal);
-		documentsByRevision.set(
-			revision,
-			new Map(
-				resolveManifestObjects(stored, namespace, served).map(({address, document: {value}}) => [
-					address,
-					value,
-				]),
-			),
-		);
+		const objects = resolveManifestObjects(stored, namespace, served);
+		documentsByRevision.set(revision, new Map(objects.map(({address, document}) => [address, document.value])));
 	}
 
 	const findDocument = (revision: Revision | null, address: string): JsonValue =>
@@ -155,11 +149,6 @@ type DriftDryRunResult =
 
 const maxConcurrentDryRuns = 12;
 
-const createLocalFallback = (code: string, message: string): DriftDryRunResult => ({
-	kind: 'local',
-	warning: {code, message},
-});
-
 /** Runs an unforced dry run to find conflicts. If there are any, a forced dry run provides the resulting values. */
 const dryRunResource = async (
 	cluster: Cluster,
@@ -190,16 +179,10 @@ const dryRunResource = async (
 	}
 
 	const isWebhook = response.kind === 'refused' && response.code === 'dry-run-forbidden';
-	const fallback = isWebhook
-		? createLocalFallback(
-				'no-dry-run',
-				`A webhook does not allow dry runs of this resource, so it was compared locally: ${response.message}`,
-			)
-		: createLocalFallback(
-				'not-applied',
-				`The API server rejected the dry run, so this resource was compared locally: ${response.message}`,
-			);
-	return ok(fallback);
+	const [code, cause] = isWebhook
+		? ['no-dry-run', 'A webhook does not allow dry runs of this resource, so it']
+		: ['not-applied', 'The API server rejected the dry run, so this resource'];
+	return ok({kind: 'local', warning: {code, message: `${cause} was compared locally: ${response.message}`}});
 };
 
 /**
@@ -237,35 +220,27 @@ export type DriftCheckContext = {
 	readonly server: ReadonlyMap<string, DriftDryRunResult> | null;
 };
 
-const emptyDriftFields: Pick<ObjectDrift, 'changes' | 'folded' | 'extras' | 'warnings' | 'method' | 'health'> = {
-	changes: [],
-	folded: [],
-	extras: [],
-	warnings: [],
-	method: 'local',
-	health: null,
-};
+/** The result for a resource without any findings. */
+const createEmptyDrift = ({address, apiVersion, kind, namespace, name}: ManifestObject | UnlistedResource) =>
+	({
+		address,
+		apiVersion,
+		kind,
+		namespace,
+		name,
+		changes: [],
+		folded: [],
+		extras: [],
+		warnings: [],
+		method: 'local',
+		health: null,
+	}) as const;
 
 /** An empty path represents the whole resource. */
 const createResourceDifference = (change: ChangeType): FieldChange => ({path: [], change, before: null, after: null});
 
-const pickResourceIdentity = ({
-	address,
-	apiVersion,
-	kind,
-	namespace,
-	name,
-}: ManifestObject | UnlistedResource): Pick<ObjectDrift, 'address' | 'apiVersion' | 'kind' | 'namespace' | 'name'> => ({
-	address,
-	apiVersion,
-	kind,
-	namespace,
-	name,
-});
-
 const reportUnknownResource = (object: ManifestObject, why: string): ObjectDrift => ({
-	...pickResourceIdentity(object),
-	...emptyDriftFields,
+	...createEmptyDrift(object),
 	state: 'unknown',
 	why,
 	document: object.document,
@@ -278,27 +253,6 @@ type UnmatchedResource = Pick<ObjectDrift, 'state' | 'why' | 'document' | 'live'
 	readonly desired: JsonValue;
 };
 
-const applyResourceIgnoreRules = (
-	change: FieldChange,
-	{apiVersion, kind}: Pick<ObjectDrift, 'apiVersion' | 'kind'>,
-	{desired, live}: Pick<UnmatchedResource, 'desired' | 'live'>,
-	{ignore, clusterContext}: DriftCheckContext,
-): IgnoredDifference | null =>
-	normalizeDifference(
-		{change, storedParent: null, liveParent: null, shape: [], relation: 'stored'},
-		{
-			group: getApiGroup(apiVersion),
-			apiVersion,
-			kind,
-			desired,
-			live,
-			managers: [],
-			releaseManager: null,
-			clusterContext,
-		},
-		ignore,
-	);
-
 /** Reports a missing or unlisted resource as one difference, unless an ignore rule covers it. */
 const reportUnmatchedResource = (
 	object: ManifestObject | UnlistedResource,
@@ -307,50 +261,23 @@ const reportUnmatchedResource = (
 ): ObjectDrift => {
 	const {state, why, document, desired, live} = unmatched;
 	const change = createResourceDifference(unmatched.change);
-	const ignored = applyResourceIgnoreRules(change, object, unmatched, context);
+	const resource = {...object, desired, live, releaseManager: null};
+	const ignored = normalizeDifference(
+		{change, storedParent: null, liveParent: null, shape: [], relation: 'stored'},
+		{...resource, group: getApiGroup(object.apiVersion), managers: [], clusterContext: context.clusterContext},
+		context.ignore,
+	);
+	const predict = context.evaluate({...resource, managers: readManagedFields(live)});
 	return {
-		...pickResourceIdentity(object),
-		...emptyDriftFields,
+		...createEmptyDrift(object),
 		state,
 		why,
-		changes:
-			ignored === null
-				? [
-						{
-							...change,
-							blame: null,
-							next: context.evaluate({
-								...object,
-								desired,
-								live,
-								managers: readManagedFields(live),
-								releaseManager: null,
-							})(change),
-						},
-					]
-				: [],
-		folded: ignored === null ? [] : [ignored],
+		changes: ignored === null ? [{...change, blame: null, next: predict(change)}] : [],
+		folded: compact([ignored]),
 		document,
 		live,
 	};
 };
-
-const reportMissingResource = (object: ManifestObject, desired: JsonValue, context: DriftCheckContext): ObjectDrift =>
-	reportUnmatchedResource(
-		object,
-		{
-			state: 'missing',
-			why: 'The resource is in the manifest but not in the cluster.',
-			change: 'removed',
-			desired,
-			live: null,
-			document: object.document,
-		},
-		context,
-	);
-
-const getDryRunResult = ({address}: ManifestObject, {server}: DriftCheckContext): DriftDryRunResult | null =>
-	server?.get(address) ?? null;
 
 function compareExistingResource(
 	object: ManifestObject,
@@ -358,24 +285,19 @@ function compareExistingResource(
 	live: JsonValue,
 	context: DriftCheckContext,
 ): ObjectDrift {
-	const result = getDryRunResult(object, context);
+	const result = context.server?.get(object.address);
 	const managers = readManagedFields(live);
 	const input = {
 		desired,
 		live,
 		managers,
-		normalizers: context.ignore.length === 0 ? builtInNormalizers : [...builtInNormalizers, ...context.ignore],
+		normalizers: [...builtInNormalizers, ...context.ignore],
 		clusterContext: context.clusterContext,
 	};
-	const {
-		changes: rawChanges,
-		folded,
-		extras,
-		warnings,
-		releaseManager,
-	} = result?.kind === 'applied' ? compareWithDryRun(input, result.forced) : compareObjects(input);
+	const {changes, folded, extras, warnings, releaseManager} =
+		result?.kind === 'applied' ? compareWithDryRun(input, result.forced) : compareObjects(input);
 	const conflicts = result?.kind === 'applied' ? result.conflicts : [];
-	const ownership = normalizeOwnership(rawChanges, releaseManager);
+	const ownership = normalizeOwnership(changes, releaseManager);
 	const foreignOwnerMessage = describeForeignOwner(readHelmOwnership(live), context, releaseManager);
 	const predict = context.evaluate({...object, desired, live, managers, releaseManager});
 	const allIgnored = [...folded, ...ownership.folded];
@@ -384,8 +306,7 @@ function compareExistingResource(
 		foreignOwnerMessage === null &&
 		isOwnedByOtherManager(allIgnored, managers, releaseManager);
 	return {
-		...pickResourceIdentity(object),
-		...emptyDriftFields,
+		...createEmptyDrift(object),
 		state: getDriftState(ownership.changes, foreignOwnerMessage),
 		why: foreignOwnerMessage,
 		changes: ownership.changes.map(change => ({
@@ -432,7 +353,9 @@ export function compareStoredResource(
 		}
 
 		case 'absent': {
-			return reportMissingResource(object, desired, context);
+			const why = 'The resource is in the manifest but not in the cluster.';
+			const missing = {state: 'missing', change: 'removed', live: null} as const;
+			return reportUnmatchedResource(object, {...missing, why, desired, document: object.document}, context);
 		}
 
 		case 'unseen': {

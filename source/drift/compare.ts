@@ -1,15 +1,14 @@
 import {textAt} from '../kubernetes/fields.ts';
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {compact} from '../shared/compact.ts';
 import {alignByListType, type ItemPair} from '../shared/diff/align-lists.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../shared/field-path.ts';
 import {asList, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {getSidePath, locateChild} from './location.ts';
 import {findReleaseManager} from './managed-fields/managers.ts';
-import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {getListType, inferListTypes} from './merge-keys.ts';
+import {isOwnedAtomically, type ManagedFieldsEntry} from './managed-fields/parse.ts';
+import {getListType} from './merge-keys.ts';
 import type {DriftClusterContext, Normalizer, NormalizerContext} from './normalizer.ts';
-import {isOwnedAtomically} from './predict/conflicts.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {ApplyPredictions} from './predict/next-operation.ts';
 import {findSchemaNode} from './schema/lookup.ts';
@@ -17,8 +16,8 @@ import type {Difference, DriftField, DriftWarning, DuplicateListItem, ExtraField
 import {
 	classifyExtraField,
 	createDifferenceWalker,
+	getSchemaContext,
 	walkLeafFields,
-	type ExtraFieldContext,
 	type SchemaContext,
 } from './walk.ts';
 
@@ -179,53 +178,38 @@ export const isOwnedByOtherManager = (
  * conflicts with the same list after defaulting (verified on Helm 4.3.1 with a Deployment, a PersistentVolumeClaim and
  * a NetworkPolicy).
  */
-export const createApplyFailureWarnings = ({upgrade, rollback}: ApplyPredictions): readonly DriftWarning[] => [
-	...(upgrade.outcome === 'fails'
-		? [
-				{
-					code: 'upgrade-fails',
-					message: `This resource has no drift, but the next upgrade will fail on it. ${upgrade.reason}`,
-				},
-			]
-		: []),
-	...(rollback.outcome === 'fails'
-		? [
-				{
-					code: 'rollback-fails',
-					message: `This resource has no drift, but a rollback will fail on it. ${rollback.reason}`,
-				},
-			]
-		: []),
-];
+export const createApplyFailureWarnings = ({upgrade, rollback}: ApplyPredictions): readonly DriftWarning[] =>
+	compact([
+		upgrade.outcome === 'fails' && {
+			code: 'upgrade-fails',
+			message: `This resource has no drift, but the next upgrade will fail on it. ${upgrade.reason}`,
+		},
+		rollback.outcome === 'fails' && {
+			code: 'rollback-fails',
+			message: `This resource has no drift, but a rollback will fail on it. ${rollback.reason}`,
+		},
+	]);
 
 /** Warns if the live resource is terminating or was read in a different API version. */
 export const findResourceWarnings = (desired: JsonValue, live: JsonValue): readonly DriftWarning[] => {
-	const deletionTimestamp = lookupField(live, ['metadata', 'deletionTimestamp'])?.value ?? null;
-	const [storedVersion, liveVersion] = [desired, live].map(
-		object => lookupField(object, ['apiVersion'])?.value ?? null,
-	);
-	return [
-		...(typeof deletionTimestamp === 'string'
-			? [
-					{
-						code: 'terminating',
-						message:
-							`The live resource has been terminating since ${deletionTimestamp} and will be deleted ` +
-							'once its finalizers are removed.',
-					},
-				]
-			: []),
-		...(typeof storedVersion === 'string' && typeof liveVersion === 'string' && storedVersion !== liveVersion
-			? [
-					{
-						code: 'other-version',
-						message:
-							`The manifest uses ${storedVersion}, but the live resource was read as ${liveVersion}. ` +
-							'Some differences may be due to the API version.',
-					},
-				]
-			: []),
-	];
+	const deletionTimestamp = textAt(live, 'metadata.deletionTimestamp');
+	const [storedVersion, liveVersion] = [textAt(desired, 'apiVersion'), textAt(live, 'apiVersion')];
+	return compact([
+		deletionTimestamp !== null && {
+			code: 'terminating',
+			message:
+				`The live resource has been terminating since ${deletionTimestamp} and will be deleted ` +
+				'once its finalizers are removed.',
+		},
+		storedVersion !== null &&
+			liveVersion !== null &&
+			storedVersion !== liveVersion && {
+				code: 'other-version',
+				message:
+					`The manifest uses ${storedVersion}, but the live resource was read as ${liveVersion}. ` +
+					'Some differences may be due to the API version.',
+			},
+	]);
 };
 
 export type ComparisonInput = {
@@ -270,11 +254,7 @@ const hasSingleOwner = (
 };
 
 /** Creates a function that classifies each difference as drift, an ignored difference or an extra field. */
-const createClassifier = (
-	objectContext: ExtraFieldContext & SchemaContext,
-	context: SharedNormalizerContext,
-	normalizers: readonly Normalizer[],
-) => {
+const createClassifier = (context: SharedNormalizerContext & SchemaContext, normalizers: readonly Normalizer[]) => {
 	const classify = (difference: Difference): readonly ClassifiedDifference[] => {
 		const {change, relation: category} = difference;
 		const ignored = normalizeDifference(difference, context, normalizers);
@@ -286,15 +266,15 @@ const createClassifier = (
 			return [{as: 'change', change}];
 		}
 
-		const parts = splitDifference(difference, objectContext).flatMap(part => classify(part));
+		const parts = splitDifference(difference, context).flatMap(part => classify(part));
 		if (
 			parts.length > 0 &&
-			(isMapField(objectContext, difference) || !hasSingleOwner(parts, difference, objectContext.managers))
+			(isMapField(context, difference) || !hasSingleOwner(parts, difference, context.managers))
 		) {
 			return parts;
 		}
 
-		const verdict = classifyExtraField(difference, objectContext);
+		const verdict = classifyExtraField(difference, context);
 		if (verdict.as === 'change') {
 			return [{as: 'change', change}];
 		}
@@ -313,33 +293,16 @@ const createClassifier = (
  * The comparison is structural and makes no API calls: it uses the Kubernetes 1.37.2 schema and `managedFields`. Values
  * are compared by JSON type. Live-only fields are classified by their owner; see `classifyExtraField`.
  */
-export function compareObjects({
-	desired,
-	live,
-	managers,
-	normalizers,
-	clusterContext,
-}: ComparisonInput): ObjectComparison {
-	const [apiVersion, kind] = [textAt(desired, 'apiVersion') ?? '', textAt(desired, 'kind') ?? ''];
-	const group = getApiGroup(apiVersion);
-	const inferredLists = inferListTypes(managers);
-	const storedPaths = walkLeafFields(desired, {group, kind, proven: inferredLists}).map(({path}) => path);
+export function compareObjects(input: ComparisonInput): ObjectComparison {
+	const {desired, live, managers, normalizers} = input;
+	const schema = getSchemaContext(desired, managers);
+	const storedPaths = walkLeafFields(desired, schema).map(({path}) => path);
 	const releaseManager = findReleaseManager(managers, storedPaths);
-	const objectContext = {group, kind, proven: inferredLists, desired, managers, releaseManager};
-	const classify = createClassifier(
-		objectContext,
-		{group, apiVersion, kind, desired, live, managers, releaseManager, clusterContext},
-		normalizers,
-	);
-
-	const served = normalizeSecret(group, kind, desired, live);
-	const {walk, duplicates} = createDifferenceWalker(objectContext);
-	const classified: ClassifiedDifference[] = [];
-	for (const difference of walk(served.desired, live)) {
-		classified.push(...classify(difference));
-	}
-
-	classified.push(...served.arrived.flatMap(difference => classify(difference)));
+	const context = {...input, ...schema, apiVersion: textAt(desired, 'apiVersion') ?? '', releaseManager};
+	const classify = createClassifier(context, normalizers);
+	const served = normalizeSecret(schema.group, schema.kind, desired, live);
+	const {walk, duplicates} = createDifferenceWalker(context);
+	const classified = [...walk(served.desired, live), ...served.arrived].flatMap(difference => classify(difference));
 	const extras = classified.filter(entry => entry.as === 'extra');
 	return {
 		changes: classified.filter(entry => entry.as === 'change').map(({change}) => change),

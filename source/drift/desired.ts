@@ -1,5 +1,13 @@
 import {stripStoredOnlyAnnotation} from '../sequence/annotations.ts';
-import {getObjectField, getStringField, isMapping, type JsonValue} from '../shared/json.ts';
+import {
+	asMapping,
+	asNonEmptyString,
+	getChildMapping,
+	getObjectField,
+	getStringField,
+	isMapping,
+	type JsonValue,
+} from '../shared/json.ts';
 
 type DesiredObjectOptions = {
 	/** The release's name and namespace. */
@@ -14,11 +22,6 @@ export const managedByLabel = 'app.kubernetes.io/managed-by';
 
 export const releaseNameAnnotation = 'meta.helm.sh/release-name';
 export const releaseNamespaceAnnotation = 'meta.helm.sh/release-namespace';
-
-const mergeStringMap = (value: JsonValue | undefined, added: Readonly<Record<string, string>>): JsonValue => ({
-	...(value !== undefined && isMapping(value) && value),
-	...added,
-});
 
 /**
  * Builds the resource that Helm applies for a stored document by adding the managed-by label, the two release
@@ -36,21 +39,18 @@ export const buildDesiredObject = (
 		return document;
 	}
 
-	const {namespace: chartNamespace = null, ...metadata} = isMapping(document['metadata'] ?? null)
-		? (document['metadata'] as Readonly<Record<string, JsonValue>>)
-		: {};
+	const {namespace: chartNamespace = null, ...metadata} = getChildMapping(document, 'metadata');
 	return {
 		...document,
 		metadata: {
 			...metadata,
-			...(namespaced && {
-				namespace: typeof chartNamespace === 'string' && chartNamespace !== '' ? chartNamespace : namespace,
-			}),
-			labels: mergeStringMap(metadata['labels'], {[managedByLabel]: 'Helm'}),
-			annotations: mergeStringMap(stripStoredOnlyAnnotation(metadata['annotations']), {
+			...(namespaced && {namespace: asNonEmptyString(chartNamespace) ?? namespace}),
+			labels: {...asMapping(metadata['labels']), [managedByLabel]: 'Helm'},
+			annotations: {
+				...asMapping(stripStoredOnlyAnnotation(metadata['annotations'])),
 				[releaseNameAnnotation]: release,
 				[releaseNamespaceAnnotation]: namespace,
-			}),
+			},
 		},
 	};
 };

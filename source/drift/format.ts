@@ -1,4 +1,5 @@
 import type {Redactor} from '../redact/types.ts';
+import {compact} from '../shared/compact.ts';
 import {readFieldChange, type FieldChange} from '../shared/diff/change.ts';
 import {formatFieldChanges, realignLists} from '../shared/diff/fields.ts';
 import {formatCount} from '../shared/format.ts';
@@ -50,18 +51,15 @@ const formatUnusedRules = (
 	const unmatchedCount = all ? 0 : unused.filter(rule => rule.idle === 'no-object').length;
 	return listedRules.length + unmatchedCount === 0
 		? []
-		: [
+		: compact([
 				createStyledLine(`Unused ignore rules in ${rulesFile ?? 'the config file'}`),
 				...listedRules.map(rule => formatUnusedRule(rule)),
-				...(unmatchedCount === 0
-					? []
-					: [
-							createStyledLine(
-								`  ${formatCount(unmatchedCount, 'rule')} matching no resource in this release`,
-								'quiet',
-							),
-						]),
-			];
+				unmatchedCount > 0 &&
+					createStyledLine(
+						`  ${formatCount(unmatchedCount, 'rule')} matching no resource in this release`,
+						'quiet',
+					),
+			]);
 };
 
 /** `time` is when a field manager last wrote. Each front end appends it to the text in its own form. */

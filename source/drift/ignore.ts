@@ -6,13 +6,13 @@ import {
 	type FieldPattern,
 	type IgnoreRule,
 	type IgnoreRules,
-	type IgnoreRuleSubject,
 	type StoredAndLive,
 } from '../config/ignore-rules.ts';
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
+import type {ResourceAddress} from '../manifest/address.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import {lookupSegment} from '../shared/field-path.ts';
-import {getObjectField, getStringField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
+import {isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
 import {getSidePath} from './location.ts';
 import type {Normalizer, NormalizerContext} from './normalizer.ts';
 import type {DriftField, DriftReport, IgnoredDifference, IgnoreRuleUsage, ObjectDrift} from './types.ts';
@@ -87,19 +87,9 @@ const formatRuleLocation = ({number, line}: Pick<IgnoreRule, 'number' | 'line'>,
 	`rule ${number} in ${file ?? 'the config file'}:${line}`;
 
 /** Identifies a resource by its stored metadata, falling back to the live metadata. */
-const identifyResource = ({
-	group,
-	kind,
-	desired,
-	live,
-}: Pick<NormalizerContext, 'group' | 'kind' | 'desired' | 'live'>): IgnoreRuleSubject => {
-	const metadata = getObjectField([desired, live].find(side => isMapping(side)) ?? {}, 'metadata');
-	return {
-		group,
-		kind,
-		namespace: getStringField(metadata, 'namespace'),
-		name: getStringField(metadata, 'name') ?? '',
-	};
+const identifyResource = ({group, kind, desired, live}: NormalizerContext): ResourceAddress => {
+	const {namespace, name} = getLiveObjectName(isMapping(desired) ? desired : live);
+	return {group, kind, namespace, name};
 };
 
 /**

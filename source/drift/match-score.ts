@@ -1,7 +1,7 @@
 import type {HealthStatus} from '../health/types.ts';
 import {lookupField, lookupSegment} from '../shared/field-path.ts';
 import {getStringField, type JsonValue} from '../shared/json.ts';
-import {getPodSpecPath, listNamedItemPaths} from './predict/documents.ts';
+import {listContainerPaths} from './predict/documents.ts';
 import type {ObjectDrift} from './types.ts';
 
 /** A container's stored and live image. `live` is null if the resource or container is missing or unreadable. */
@@ -14,11 +14,7 @@ type LiveImageComparison = {
 
 /** Maps container names to images, including init containers. */
 const getImagesByContainer = (object: JsonValue): ReadonlyMap<string, string> => {
-	const spec = getPodSpecPath(object);
-	const paths =
-		spec === null
-			? []
-			: ['initContainers', 'containers'].flatMap(list => listNamedItemPaths(object, [...spec, list]));
+	const paths = listContainerPaths(object, ['initContainers', 'containers']);
 	return new Map(
 		paths.flatMap(path => {
 			const container = lookupField(object, path)?.value ?? null;

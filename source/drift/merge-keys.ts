@@ -1,5 +1,5 @@
 import type {ListType} from '../shared/diff/align-lists.ts';
-import type {FieldPath, FieldPathSegment} from '../shared/field-path.ts';
+import {toSchemaPath, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
 import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {findSchemaNode, type SchemaNode} from './schema/lookup.ts';
 
@@ -203,19 +203,11 @@ const inferSegmentListType = (segment: Exclude<FieldPathSegment, string | number
 
 /** Records the type of every keyed list or set along a path. */
 const addListTypes = (lists: Map<string, ListType>, path: FieldPath): void => {
-	const shape: string[] = [];
-	for (const segment of path) {
-		if (typeof segment === 'string') {
-			shape.push(segment);
-			continue;
+	for (const [index, segment] of path.entries()) {
+		if (typeof segment === 'object') {
+			const key = JSON.stringify(toSchemaPath(path.slice(0, index)));
+			lists.set(key, lists.get(key) ?? inferSegmentListType(segment));
 		}
-
-		const key = JSON.stringify(shape);
-		if (typeof segment !== 'number' && !lists.has(key)) {
-			lists.set(key, inferSegmentListType(segment));
-		}
-
-		shape.push('[]');
 	}
 };
 

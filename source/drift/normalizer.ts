@@ -2,8 +2,7 @@ import type {ResourceGraph} from '../graph/types.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
 import type {JsonValue} from '../shared/json.ts';
-import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {ownsFieldOrDescendant} from './predict/conflicts.ts';
+import {ownsFieldOrDescendant, type ManagedFieldsEntry} from './managed-fields/parse.ts';
 
 export type NormalizerContext = {
 	/** Empty for the core group. */

@@ -1,7 +1,7 @@
 import type {ManifestDocument} from '../manifest/types.ts';
 import {createRedactedLookup, type Redactor} from '../redact/types.ts';
 import {lookupField, resolveFieldPath, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {getOwnField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
+import {asList, getOwnField, isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
 import type {ObjectDrift} from './types.ts';
 
 /**
@@ -23,7 +23,7 @@ const unwrapSegment = (value: JsonValue, segment: FieldPathSegment): JsonValue =
 		return getOwnField(value, segment);
 	}
 
-	return Array.isArray(value) ? ((value as readonly JsonValue[])[0] ?? null) : null;
+	return asList(value)[0] ?? null;
 };
 
 /**

@@ -1,12 +1,11 @@
 import {buildGraph} from '../graph/graph.ts';
 import {findFieldController} from '../graph/queries.ts';
 import {getName, textAt} from '../kubernetes/fields.ts';
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {getApiGroup, type KindVersion} from '../kubernetes/resource-name.ts';
 import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster, Discovery} from '../kubernetes/types.ts';
 import {isNamespaced} from '../manifest/address.ts';
 import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
-import type {ApiVersionKind} from '../session/stored-objects.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {managedByLabel, readHelmOwnership} from './desired.ts';
 import type {DriftClusterContext} from './normalizer.ts';
@@ -26,7 +25,7 @@ type RelatedResourceScope = {
 };
 
 /** Always searched, because the release record that listed an orphaned resource may have been pruned. */
-export const commonChartKinds: readonly ApiVersionKind[] = [
+export const commonChartKinds: readonly KindVersion[] = [
 	...['ConfigMap', 'Secret', 'Service', 'ServiceAccount', 'PersistentVolumeClaim'].map(kind => ({
 		apiVersion: 'v1',
 		kind,
@@ -40,7 +39,7 @@ export const commonChartKinds: readonly ApiVersionKind[] = [
 ];
 
 /** Keeps the first entry for each group and kind, so the release's own API version takes priority. */
-const deduplicateKinds = (kinds: readonly ApiVersionKind[]): readonly ApiVersionKind[] =>
+const deduplicateKinds = (kinds: readonly KindVersion[]): readonly KindVersion[] =>
 	new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
 
 /** Relates autoscalers and other controllers to the resources that they target. */
@@ -63,15 +62,15 @@ export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterCon
  */
 export const readDriftRelatedResources = async (
 	{cluster, discovery, release, namespace}: RelatedResourceScope,
-	storedKinds: readonly ApiVersionKind[],
+	storedKinds: readonly KindVersion[],
 	signal: AbortSignal,
 ): Promise<DriftRelatedResources> => {
 	const served = discovery?.kinds ?? null;
-	const isServed = ({apiVersion, kind}: ApiVersionKind): boolean =>
+	const isServed = ({apiVersion, kind}: KindVersion): boolean =>
 		served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
 	const readErrors: ReadFailure[] = [];
 	const list = async (
-		{apiVersion, kind}: ApiVersionKind,
+		{apiVersion, kind}: KindVersion,
 		labelSelector: string | null,
 	): Promise<readonly JsonValue[]> => {
 		const found = await cluster.list(

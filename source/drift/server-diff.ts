@@ -1,20 +1,16 @@
 import {textAt} from '../kubernetes/fields.ts';
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {assignedMetadataKeys} from '../kubernetes/object-metadata.ts';
 import type {ApplyConflict} from '../kubernetes/types.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import {isPathPrefix, lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {isMapping, type JsonValue} from '../shared/json.ts';
+import {isMapping, omitKeys, type JsonValue} from '../shared/json.ts';
 import {compareObjects, normalizeDifference, type ComparisonInput, type ObjectComparison} from './compare.ts';
 import {getSidePath} from './location.ts';
 import {describeFieldManager} from './managed-fields/managers.ts';
-import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {inferListTypes} from './merge-keys.ts';
-import {ownsFieldOrDescendant} from './predict/conflicts.ts';
+import {ownsFieldOrDescendant, type ManagedFieldsEntry} from './managed-fields/parse.ts';
 import {encodeStringData} from './predict/documents.ts';
 import type {Difference, FieldOwner, IgnoredDifference} from './types.ts';
-import {createDifferenceWalker} from './walk.ts';
-
-const formatServerScalar = (value: JsonValue): string => JSON.stringify(value);
+import {createDifferenceWalker, getSchemaContext} from './walk.ts';
 
 const formatServerSegment = (segment: FieldPathSegment): string => {
 	if (typeof segment === 'string') {
@@ -28,9 +24,9 @@ const formatServerSegment = (segment: FieldPathSegment): string => {
 	return 'keys' in segment
 		? `[${segment.keys
 				.toSorted(([a], [b]) => (a < b ? -1 : 1))
-				.map(([name, value]) => `${name}=${formatServerScalar(value)}`)
+				.map(([name, value]) => `${name}=${JSON.stringify(value)}`)
 				.join(',')}]`
-		: `[=${formatServerScalar(segment.value)}]`;
+		: `[=${JSON.stringify(segment.value)}]`;
 };
 
 /**
@@ -76,24 +72,10 @@ export const findOwnerInConflicts = (
 	};
 };
 
-const serverMetadataKeys: ReadonlySet<string> = new Set([
-	'creationTimestamp',
-	'generation',
-	'managedFields',
-	'resourceVersion',
-	'selfLink',
-	'uid',
-]);
-
 /** Removes the status and the metadata that can change on any write, including a dry run. */
 const omitServerFields = (object: Readonly<Record<string, JsonValue>>): JsonValue => {
 	const {status: _status, metadata = null, ...rest} = object;
-	return {
-		...rest,
-		metadata: isMapping(metadata)
-			? Object.fromEntries(Object.entries(metadata).filter(([name]) => !serverMetadataKeys.has(name)))
-			: metadata,
-	};
+	return {...rest, metadata: isMapping(metadata) ? omitKeys(metadata, assignedMetadataKeys) : metadata};
 };
 
 export const isOverlappingPath = (path: FieldPath, other: FieldPath): boolean =>
@@ -130,8 +112,8 @@ export const compareWithDryRun = (input: ComparisonInput, dryRunResult: JsonValu
 	}
 
 	const {releaseManager} = local;
-	const [apiVersion, kind] = [textAt(desired, 'apiVersion') ?? '', textAt(desired, 'kind') ?? ''];
-	const schemaContext = {group: getApiGroup(apiVersion), kind, proven: inferListTypes(managers)};
+	const apiVersion = textAt(desired, 'apiVersion') ?? '';
+	const schemaContext = getSchemaContext(desired, managers);
 	const stored = schemaContext.group === '' ? encodeStringData(desired) : desired;
 	const isReleaseField = (path: FieldPath): boolean =>
 		declaresPath(stored, path) ||

@@ -1,8 +1,9 @@
+import {omitManagedFields} from '../kubernetes/fields.ts';
 import type {JsonLookupPath, Redactor} from '../redact/types.ts';
 import {alignByContent, alignByListType, type ItemPair} from '../shared/diff/align-lists.ts';
 import {alignTexts} from '../shared/diff/align.ts';
 import {resolveFieldPath} from '../shared/field-path.ts';
-import {asList, asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {asList, asMapping, getOwnField, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import {printKey, printValueLines} from '../shared/print-yaml.ts';
 import {findSidePath} from './location.ts';
 import type {ObjectDrift} from './types.ts';
@@ -186,16 +187,6 @@ function* renderNodeRows(input: SideBySideNode, differences: DriftedPaths): Gene
 	yield* renderChildRows(node, differences, indent + 2);
 }
 
-/** `managedFields` is long, and the drift report already names the relevant field managers. */
-const omitManagedFields = (live: JsonValue): JsonValue => {
-	if (!isMapping(live) || !isMapping(live['metadata'])) {
-		return live;
-	}
-
-	const {managedFields, ...metadata} = live['metadata'];
-	return {...live, metadata};
-};
-
 const resolveChangedPaths = (
 	whole: JsonValue,
 	changes: ObjectDrift['changes'],
@@ -224,7 +215,10 @@ export function* renderSideBySide(
 	yield* renderChildRows(
 		{
 			stored: stored === null ? undefined : redactor.json(stored),
-			live: live === null ? undefined : redactor.json(omitManagedFields(live)),
+			live:
+				live === null
+					? undefined
+					: redactor.json(isMapping(getOwnField(live, 'metadata')) ? omitManagedFields(live) : live),
 			storedPath: [],
 			livePath: [],
 			indent: 0,

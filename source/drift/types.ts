@@ -1,5 +1,6 @@
 /** In drift, a field changes from its stored value (`before`) to its live value (`after`). */
 import type {Health} from '../health/types.ts';
+import type {ObjectName} from '../kubernetes/resource-name.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {ReleaseReference} from '../release/history/types.ts';
 import type {SequenceReport} from '../sequence/types.ts';
@@ -68,15 +69,9 @@ export type DriftChange = DriftField & {
 export type DriftWarning = {readonly code: string; readonly message: string};
 
 /** The comparison result for a resource that is in the manifest or has the release's ownership metadata. */
-export type ObjectDrift = {
+export type ObjectDrift = ObjectName & {
 	/** `Deployment.apps/NAMESPACE/NAME`. */
 	readonly address: string;
-	/** Taken from the manifest, or from the live resource if it is unlisted. */
-	readonly apiVersion: string;
-	readonly kind: string;
-	/** Null for a cluster-scoped resource. */
-	readonly namespace: string | null;
-	readonly name: string;
 	readonly state: DriftState;
 	/** Explains the state. Null for `equal` and `differs`. */
 	readonly why: string | null;
@@ -96,14 +91,8 @@ export type ObjectDrift = {
 };
 
 /** Resource counts by state, and totals of drifted (`changes`), ignored (`folded`) and extra fields. */
-export type DriftSummary = {
+export type DriftSummary = Readonly<Record<Exclude<DriftState, 'waiting'>, number>> & {
 	readonly objects: number;
-	readonly equal: number;
-	readonly differs: number;
-	readonly missing: number;
-	readonly foreign: number;
-	readonly unlisted: number;
-	readonly unknown: number;
 	/** Absent if no resource is waiting. */
 	readonly waiting?: number;
 	readonly changes: number;

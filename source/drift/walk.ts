@@ -1,3 +1,5 @@
+import {serverMetadataKeys} from '../kubernetes/object-metadata.ts';
+import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {
 	alignByListType,
 	alignByPosition,
@@ -6,13 +8,28 @@ import {
 	type ListAlignment,
 } from '../shared/diff/align-lists.ts';
 import {createFieldChange} from '../shared/diff/change.ts';
-import {lookupField, type FieldPath, type FieldPathSegment} from '../shared/field-path.ts';
-import {getOwnField, isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {lookupField, type FieldPath} from '../shared/field-path.ts';
+import {
+	getOwnField,
+	isEmptyMapping,
+	isJsonEqual,
+	isList,
+	isMapping,
+	type JsonValue,
+	type Mapping,
+} from '../shared/json.ts';
 import {getSidePath, locateChild} from './location.ts';
 import {findFieldOwner, isPersonManager} from './managed-fields/managers.ts';
-import type {ManagedFieldsEntry} from './managed-fields/parse.ts';
-import {getListType, isAtomicMap, isOrderedList, isUnorderedList, type InferredListTypes} from './merge-keys.ts';
-import {isOwnedAtomically, ownsFieldOrDescendant} from './predict/conflicts.ts';
+import {isOwnedAtomically, ownsFieldOrDescendant, type ManagedFieldsEntry} from './managed-fields/parse.ts';
+import {
+	getListType,
+	inferListTypes,
+	isAtomicMap,
+	isOrderedList,
+	isUnorderedList,
+	type InferredListTypes,
+} from './merge-keys.ts';
+import type {NormalizerContext} from './normalizer.ts';
 import {defaultedFieldNames} from './schema/defaults.ts';
 import {findGoType, findSchemaNode} from './schema/lookup.ts';
 import type {
@@ -24,13 +41,7 @@ import type {
 	FieldOwner,
 } from './types.ts';
 
-export type ExtraFieldContext = {
-	readonly group: string;
-	readonly kind: string;
-	readonly desired: JsonValue;
-	readonly managers: readonly ManagedFieldsEntry[];
-	readonly releaseManager: string | null;
-};
+export type ExtraFieldContext = Pick<NormalizerContext, 'group' | 'kind' | 'desired' | 'managers' | 'releaseManager'>;
 
 /**
  * `change` means drift. `left` marks a field with an API default that an earlier revision set and that client-side
@@ -129,6 +140,11 @@ const isOrderSignificant = (
 /** The information needed to look up a resource's list and map types. */
 export type SchemaContext = {readonly group: string; readonly kind: string; readonly proven: InferredListTypes};
 
+export function getSchemaContext(object: JsonValue, managers: readonly ManagedFieldsEntry[]): SchemaContext {
+	const {apiVersion, kind} = getLiveObjectName(object);
+	return {group: getApiGroup(apiVersion), kind, proven: inferListTypes(managers)};
+}
+
 type WalkPosition = FieldLocation & {
 	readonly shape: readonly string[];
 	/** Whether this position is inside an atomic value. */
@@ -144,14 +160,7 @@ const identityFields: ReadonlySet<string> = new Set([
 ]);
 const serverManagedFields: ReadonlySet<string> = new Set([
 	'status',
-	'metadata.creationTimestamp',
-	'metadata.deletionGracePeriodSeconds',
-	'metadata.deletionTimestamp',
-	'metadata.generation',
-	'metadata.managedFields',
-	'metadata.resourceVersion',
-	'metadata.selfLink',
-	'metadata.uid',
+	...serverMetadataKeys.map(key => `metadata.${key}`),
 ]);
 
 const createDifference = (
@@ -287,10 +296,7 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 				shape: [...position.shape, '[]'],
 				within: position.within || isAtomic,
 			};
-			const [storedValue, liveValue] = [
-				match.before === null ? null : stored[match.before]!,
-				match.after === null ? null : live[match.after]!,
-			];
+			const [storedValue, liveValue] = [stored[match.before ?? -1] ?? null, live[match.after ?? -1] ?? null];
 			if (match.before === null || match.after === null) {
 				yield createDifference(
 					child,
@@ -331,17 +337,6 @@ export const createDifferenceWalker = ({group, kind, proven: inferredLists}: Sch
 
 export type LeafField = {readonly path: FieldPath; readonly value: JsonValue};
 
-const listItemSegments = (
-	list: readonly JsonValue[],
-	shape: readonly string[],
-	{group, kind, proven: inferredLists}: SchemaContext,
-): ReadonlyArray<readonly [FieldPathSegment, JsonValue]> => {
-	const alignment = alignByListType(list, [], getListType(group, kind, shape, inferredLists));
-	return (alignment ?? alignByPosition(list, [])).pairs.map(
-		({segment, before}) => [segment, list[before!]!] as const,
-	);
-};
-
 /** Yields scalars and empty collections in document order. Paths identify list items by merge keys where possible. */
 export function* walkLeafFields(
 	value: JsonValue,
@@ -349,19 +344,15 @@ export function* walkLeafFields(
 	path: FieldPath = [],
 	shape: readonly string[] = [],
 ): Generator<LeafField> {
-	if (isMapping(value)) {
-		let isEmpty = true;
+	if (isMapping(value) && !isEmptyMapping(value)) {
 		for (const [key, inner] of Object.entries(value)) {
-			isEmpty = false;
 			yield* walkLeafFields(inner, schemaContext, [...path, key], [...shape, key]);
 		}
-
-		if (isEmpty) {
-			yield {path, value};
-		}
 	} else if (isList(value) && value.length > 0) {
-		for (const [segment, inner] of listItemSegments(value, shape, schemaContext)) {
-			yield* walkLeafFields(inner, schemaContext, [...path, segment], [...shape, '[]']);
+		const {group, kind, proven} = schemaContext;
+		const alignment = alignByListType(value, [], getListType(group, kind, shape, proven));
+		for (const {segment, before} of (alignment ?? alignByPosition(value, [])).pairs) {
+			yield* walkLeafFields(value[before!]!, schemaContext, [...path, segment], [...shape, '[]']);
 		}
 	} else {
 		yield {path, value};

@@ -5,7 +5,7 @@ import {extractFieldPath, extractNamespace, extractRelease, extractResourceNames
 import {errorDepths} from './patterns/pattern.ts';
 import {scanKnownLiterals, signaturesByLiteralIndex} from './patterns/registry.ts';
 import {findResourceMentions, formatMentionAddress, mayBeSameResource, type ResourceMention} from './resource-names.ts';
-import type {ErrorSignature, ExtractedNames, RuleId} from './types.ts';
+import type {ErrorSignature, ExtractedNames, ReleaseHint, RuleId} from './types.ts';
 
 /**
  * Finds an immutable field in a server-side apply conflict. The API server rejects a change to it even with
@@ -105,11 +105,7 @@ const findClauseMatches = (
 			({from, fragment: signature}) =>
 				from >= clause.from && from < clause.from + clause.text.length && isApplicable(signature),
 		)
-		.map(({fragment: signature, from, to}) => ({
-			fragment: signature,
-			from: from - clause.from,
-			to: to - clause.from,
-		}))
+		.map(({fragment, from, to}) => ({fragment, from: from - clause.from, to: to - clause.from}))
 		.toSorted((a, b) => rankSignature(b.fragment) - rankSignature(a.fragment));
 };
 
@@ -140,13 +136,11 @@ const completeMention = (
 	};
 };
 
-type ClauseRelease = {readonly release: string | null; readonly namespace: string | null};
-
 const buildLogErrors = (
 	clause: MessageClause,
 	{fragment: signature, from}: SignatureMatch,
 	mention: ResourceMention | null,
-	releaseHint: ClauseRelease,
+	releaseHint: ReleaseHint,
 ): readonly MatchedError[] => {
 	const hasPath = rulesWithFieldPath.has(signature.row);
 	const path = (text: string): string | null => (hasPath ? extractFieldPath(text) : null);
@@ -189,12 +183,8 @@ const addPhaseAlternatives = (error: MatchedError, others: readonly SignatureMat
 				ruleId !== error.fragment.row &&
 				!error.fragment.alternatives.includes(ruleId),
 		);
-	return ruleIds.length === 0
-		? error
-		: {
-				...error,
-				fragment: {...error.fragment, alternatives: [...error.fragment.alternatives, ...new Set(ruleIds)]},
-			};
+	const alternatives = [...error.fragment.alternatives, ...new Set(ruleIds)];
+	return {...error, fragment: {...error.fragment, alternatives}};
 };
 
 const maxResourcesPerClause = 50;
@@ -203,7 +193,7 @@ const maxResourcesPerClause = 50;
 const classifyClause = (
 	clause: MessageClause,
 	candidates: readonly SignatureMatch[],
-	releaseHint: ClauseRelease,
+	releaseHint: ReleaseHint,
 ): readonly MatchedError[] => {
 	if (candidates.length === 0) {
 		return [];
@@ -222,16 +212,11 @@ const classifyClause = (
 				object !== null &&
 				!objects.has(object) &&
 				!objects.has(null));
-		if (!(isDistinctError && objects.size < maxResourcesPerClause)) {
-			continue;
+		if (isDistinctError && objects.size < maxResourcesPerClause) {
+			objects.add(object);
+			const built = buildLogErrors(clause, candidate, mention, releaseHint);
+			errors.push(...built.map(error => addPhaseAlternatives(error, candidates)));
 		}
-
-		objects.add(object);
-		errors.push(
-			...buildLogErrors(clause, candidate, mention, releaseHint).map(error =>
-				addPhaseAlternatives(error, candidates),
-			),
-		);
 	}
 
 	return errors;

@@ -1,3 +1,4 @@
+import {setImmediate} from 'node:timers/promises';
 import {findSerializedSecretData} from '../redact/dumped-objects.ts';
 import {hasGzipMagic} from '../release/record/gzip.ts';
 import type {LocalSession} from '../session/decode-file.ts';
@@ -53,11 +54,6 @@ const getLogReadHint = ({code, isTooLarge}: AppError, command: string): string |
 			: null;
 };
 
-const withLogReadHint = (error: AppError, command: string): AppError => ({
-	...error,
-	hint: getLogReadHint(error, command),
-});
-
 const decodeLogText = (
 	bytes: Uint8Array,
 	name: string,
@@ -78,11 +74,6 @@ const decodeLogText = (
 	);
 };
 
-const yieldToEventLoop = async (): Promise<void> =>
-	new Promise(resolve => {
-		setImmediate(resolve);
-	});
-
 /**
  * Registers secrets from the entire log before any of it is printed. An error can quote a value that only another line
  * identifies as secret.
@@ -100,7 +91,7 @@ async function* registerLogSecrets(
 			redactor.learn(secret);
 		}
 
-		await yieldToEventLoop();
+		await setImmediate();
 		yield offset;
 	}
 }
@@ -120,7 +111,7 @@ export async function* explainLogFile(
 	yield createProgressStep(`reading ${name}`);
 	const read = await session.files.readInput(path, maxExplainLogBytes, signal);
 	if (!read.ok) {
-		return {ok: false, problem: withLogReadHint(read.problem, command)};
+		return {ok: false, problem: {...read.problem, hint: getLogReadHint(read.problem, command)}};
 	}
 
 	const text = decodeLogText(read.value, path === '-' ? 'Standard input' : path, input);
@@ -146,7 +137,7 @@ export async function* explainLogFile(
 		}
 
 		yield createProgressStep(`analyzing line ${step.value} of ${name}`);
-		await yieldToEventLoop();
+		await setImmediate();
 		if (signal.aborted) {
 			return fail('interrupted', `Interrupted while analyzing ${name}.`);
 		}

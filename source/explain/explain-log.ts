@@ -1,4 +1,5 @@
 import {isAddressOf} from '../manifest/address.ts';
+import {chainComparisons} from '../shared/format.ts';
 import type {ErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
 import {cleanLog, countLogLines} from './clean.ts';
@@ -122,9 +123,7 @@ const mergeFindings = (drafts: readonly DraftFinding[], lastSuccessIndex: number
 	);
 	return [...deduplicateFindings(dropWeakFindings(relevant))]
 		.toSorted((a, b) =>
-			symptomRules.has(a.row) === symptomRules.has(b.row)
-				? a.line - b.line
-				: Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)),
+			chainComparisons(Number(symptomRules.has(a.row)) - Number(symptomRules.has(b.row)), a.line - b.line),
 		)
 		.map(({isWeak: _, piece: __, cause: ___, ...finding}) => finding);
 };
@@ -264,18 +263,9 @@ export function* explainLogIncrementally(log: string): Generator<number, Explain
 	 */
 	const recordFindings = (found: MessageInterpretation): void => {
 		for (const draft of buildDraftFindings(found, segments, tracker)) {
-			const {row: rule, release, namespace, object, path, manager, isWeak} = draft;
-			const key = JSON.stringify([
-				rule,
-				draft.cause,
-				release,
-				namespace,
-				object,
-				path,
-				manager,
-				isWeak,
-				isWeak ? tracker.succeeded() : null,
-			]);
+			const {row, cause, isWeak} = draft;
+			const names = extractedNameKeys.map(name => draft[name]);
+			const key = JSON.stringify([row, cause, names, isWeak, isWeak ? tracker.succeeded() : null]);
 			if (!drafts.has(key) && drafts.size < maxDistinctErrors) {
 				drafts.set(key, draft);
 			}

@@ -190,19 +190,12 @@ export const extractRelease = (text: string): ReleaseHint => {
 };
 
 /** Returns the first valid namespace name found, or null. */
-export const extractNamespace = (text: string): string | null => {
-	for (const pattern of namespacePatterns) {
-		const found = pattern.exec(text)?.groups?.['namespace'];
-		if (found !== undefined && isValidNamespaceName(found)) {
-			return found;
-		}
-	}
-
-	return null;
-};
+export const extractNamespace = (text: string): string | null =>
+	namespacePatterns
+		.values()
+		.map(pattern => toValidNamespace(pattern.exec(text)?.groups?.['namespace']))
+		.find(Boolean) ?? null;
 
 /** Considers only the phrase `in namespace NAME`. */
-export const extractResourceNamespace = (text: string): string | null => {
-	const found = inNamespacePattern.exec(text)?.groups?.['namespace'] ?? null;
-	return found !== null && isValidNamespaceName(found) ? found : null;
-};
+export const extractResourceNamespace = (text: string): string | null =>
+	toValidNamespace(inNamespacePattern.exec(text)?.groups?.['namespace']);

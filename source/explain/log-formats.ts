@@ -1,4 +1,4 @@
-import type {JsonValue} from '../shared/json.ts';
+import {parseJson, type JsonValue} from '../shared/json.ts';
 import type {LogEntryMarker, ReleaseHint} from './types.ts';
 
 /** The message strings of a structured log entry, and the release named in its fields. */
@@ -131,14 +131,8 @@ const flattenJsonFields = (value: JsonValue, name: string, output: LogField[], d
  * Returns null unless the line is one complete JSON object. The caller treats wrapped or truncated JSON as plain text.
  */
 export const parseJsonLogLine = (line: string): StructuredLogEntry | null => {
-	if (!line.startsWith('{') || !line.endsWith('}')) {
-		return null;
-	}
-
-	let value: JsonValue;
-	try {
-		value = JSON.parse(line) as JsonValue;
-	} catch {
+	const value = line.startsWith('{') && line.endsWith('}') ? parseJson(line) : null;
+	if (value === null) {
 		return null;
 	}
 

@@ -52,11 +52,10 @@ const builtInKindsByGroup: Readonly<Record<string, readonly string[]>> = {
 	'storage.k8s.io': ['CSIDriver', 'CSINode', 'CSIStorageCapacity', 'StorageClass', 'VolumeAttachment'],
 };
 
-const groupsByKind: ReadonlyMap<string, string> = new Map(
-	Object.entries(builtInKindsByGroup).flatMap(([group, kinds]) =>
-		kinds.map(kind => [kind.toLowerCase(), group] as const),
-	),
+const builtInKinds = Object.entries(builtInKindsByGroup).flatMap(([group, kinds]) =>
+	kinds.map(kind => ({kind, group})),
 );
+const kindsByLowercaseName = new Map(builtInKinds.map(entry => [entry.kind.toLowerCase(), entry]));
 
 /** Returns the plural resource name, such as `services` or `networkpolicies`. `endpoints` is already plural. */
 const pluralizeKind = (kind: string): string => {
@@ -68,22 +67,12 @@ const pluralizeKind = (kind: string): string => {
 	return name.endsWith('y') ? `${name.slice(0, -1)}ies` : `${name}${name.endsWith('s') ? 'es' : 's'}`;
 };
 
-const kindsByResourceName: ReadonlyMap<string, ParsedGroupKind> = new Map(
-	Object.entries(builtInKindsByGroup).flatMap(([group, kinds]) =>
-		kinds.map(kind => [pluralizeKind(kind), {kind, group}] as const),
-	),
-);
-
-const canonicalKindNames: ReadonlyMap<string, string> = new Map(
-	Object.values(builtInKindsByGroup)
-		.flat()
-		.map(kind => [kind.toLowerCase(), kind]),
-);
+const kindsByResourceName = new Map(builtInKinds.map(entry => [pluralizeKind(entry.kind), entry]));
 
 /** Resolves a kind case-insensitively. The group defaults to that of the built-in kind. */
 const resolveKindName = (name: string, group: string | null): ParsedGroupKind => {
-	const builtIn = groupsByKind.get(name.toLowerCase());
-	return {kind: canonicalKindNames.get(name.toLowerCase()) ?? name, group: group ?? builtIn ?? null};
+	const builtIn = kindsByLowercaseName.get(name.toLowerCase());
+	return {kind: builtIn?.kind ?? name, group: group ?? builtIn?.group ?? null};
 };
 
 /**
@@ -102,7 +91,7 @@ const resolveResourceName = (resource: string): ParsedGroupKind => {
 
 /** Accepts a kind or a plural resource name. */
 export const isBuiltInKindName = (name: string): boolean =>
-	groupsByKind.has(name.toLowerCase()) || kindsByResourceName.has(name);
+	kindsByLowercaseName.has(name.toLowerCase()) || kindsByResourceName.has(name);
 
 /** A resource named in a message, with its start and end offsets. */
 export type ResourceMention = ParsedGroupKind & {
@@ -133,7 +122,7 @@ const resolveCapturedVersion = ({kind: kindName, version: apiVersion}: CaptureGr
 
 const resolveCapturedResource = ({resource}: CaptureGroups): ParsedGroupKind => resolveResourceName(resource!);
 
-const createMentionFormat = (source: string, read: MentionFormat['read']): MentionFormat => ({
+const createMentionFormat = (source: string, read: MentionFormat['read'] = resolveCapturedKind): MentionFormat => ({
 	pattern: new RegExp(source, 'gu'),
 	read,
 });
@@ -153,7 +142,6 @@ const mentionFormats: readonly MentionFormat[] = [
 	),
 	createMentionFormat(
 		String.raw`existing\s+resource\s+conflict:\s*kind:\s*${kindPattern},\s*namespace:\s*(?<namespace>[^\s,]{0,63}),\s*name:\s*(?<name>[^\s,]{1,253})`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`resource\s+mapping\s+not\s+found\s+for\s+name:\s*"(?<name>[^\s"]{1,253})"\s*namespace:\s*"(?<namespace>[^\s"]{0,63})"\s*from\s*"[^"]{0,300}":\s*no\s+matches\s+for\s+kind\s*"(?<kind>\w{1,63})"\s*in\s+version\s*"${apiVersionPattern}"`,
@@ -162,15 +150,12 @@ const mentionFormats: readonly MentionFormat[] = [
 	// Ownership errors and API errors: `Deployment.apps "x" is invalid`, `jobs.batch "x" already exists`.
 	createMentionFormat(
 		String.raw`(?<![\w.])${kindPattern}${apiGroupPattern}\s+${quotedNamePattern}\s+in\s+namespace\s+"(?<namespace>[^\s"]{0,63})"`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`(?<![\w.])${kindPattern}${apiGroupPattern}\s+${quotedNamePattern}\s+${apiErrorSuffixPattern}`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`\b${kindPattern}${apiGroupPattern}\s+(?<name>[0-9a-z][\-.0-9a-z]{0,252})\s+(?:is\s+invalid:|in\s+namespace\s+"?(?<namespace>[\-0-9a-z]{1,63})"?\s+exists)`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`(?<![\w.\-])(?<resource>[a-z][0-9a-z]{1,61}s(?:\.[\-.0-9a-z]{1,253})?)\s+${quotedNamePattern}\s+${apiErrorSuffixPattern}`,
@@ -183,41 +168,24 @@ const mentionFormats: readonly MentionFormat[] = [
 	// Helm's watcher, Flux and policy engines: `resource Job/NS/x not ready`, `Kind/NS/x dry-run failed`.
 	createMentionFormat(
 		String.raw`\b[Rr]esource\s+${kindPattern}${apiGroupPattern}\/(?:(?<namespace>[^\s"\/]{1,63})\/)?(?<name>[^\s"\/:,]{1,253}?)(?=[\s:,]|\.\s|$)`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`\b(?:policy|resource)\s+${kindPattern}\/(?<namespace>[^\s"\/]{1,63})\/(?<name>[^\s"\/:,]{1,253})`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`\b${kindPattern}\/(?<namespace>[^\s"\/]{1,63})\/(?<name>[^\s"\/:,]{1,253})\s+(?:dry-run\s+failed|namespace\s+not|not\s+found|is\s+invalid|invalid)`,
-		resolveCapturedKind,
 	),
 	createMentionFormat(
 		String.raw`\bapplying\s+resource\s+"${kindPattern}${apiGroupPattern}\/(?<name>[^\s"\/]{1,253})"`,
-		resolveCapturedKind,
 	),
 	// Helm 3 readiness checks and patch errors.
 	createMentionFormat(
 		String.raw`\b${kindPattern}\s+(?:is\s+(?:not\s+)?(?:ready|bound|failed|completed)|does\s+not\s+have\s+[^:]{1,60}):\s*(?<namespace>[^\s"\/]{1,63})\/(?<name>[^\s"\/,]{1,253}?)(?=\.?(?:\s|$))`,
-		resolveCapturedKind,
 	),
-	createMentionFormat(
-		String.raw`\bcannot\s+patch\s+${resourceNamePattern}\s+with\s+kind\s+${kindPattern}`,
-		resolveCapturedKind,
-	),
-	createMentionFormat(
-		String.raw`\b[Cc]annot\s+patch\s+${kindPattern}:\s*${resourceNamePattern}`,
-		resolveCapturedKind,
-	),
-	createMentionFormat(
-		String.raw`\bno\s+${kindPattern}\s+with\s+the\s+name\s+${resourceNamePattern}`,
-		resolveCapturedKind,
-	),
-	createMentionFormat(
-		String.raw`\bkind\s+${kindPattern}\s+with\s+the\s+name\s+${resourceNamePattern}`,
-		resolveCapturedKind,
-	),
+	createMentionFormat(String.raw`\bcannot\s+patch\s+${resourceNamePattern}\s+with\s+kind\s+${kindPattern}`),
+	createMentionFormat(String.raw`\b[Cc]annot\s+patch\s+${kindPattern}:\s*${resourceNamePattern}`),
+	createMentionFormat(String.raw`\bno\s+${kindPattern}\s+with\s+the\s+name\s+${resourceNamePattern}`),
+	createMentionFormat(String.raw`\bkind\s+${kindPattern}\s+with\s+the\s+name\s+${resourceNamePattern}`),
 	createMentionFormat(
 		String.raw`requested\s+resource\s+(?<namespace>[^\s"\/]{1,63})\/(?<name>[^\s"\/,]{1,253}?)\.(?:\s|$)`,
 		() => ({kind: '', group: null}),
@@ -295,17 +263,8 @@ export const mayBeSameResource = (a: ResourceMention, b: ResourceMention): boole
 	(a.namespace === null || b.namespace === null || a.namespace === b.namespace);
 
 /** An unknown namespace is omitted, as it is for cluster-scoped resources. */
-export const formatMentionAddress = ({
-	kind: kindName,
-	group: apiGroup,
-	namespace: namespaceName,
-	name: resourceName,
-}: ResourceMention): string => {
-	const apiVersion = apiGroup === null || apiGroup === '' ? 'v1' : `${apiGroup}/v1`;
-	return formatResourceAddress({
-		apiVersion,
-		kind: kindName,
-		namespace: namespaceName === '' || !isNamespaced(apiVersion, kindName, null) ? null : namespaceName,
-		name: resourceName,
-	});
+export const formatMentionAddress = ({kind, group, namespace, name}: ResourceMention): string => {
+	const apiVersion = group === null || group === '' ? 'v1' : `${group}/v1`;
+	const hasNamespace = namespace !== '' && isNamespaced(apiVersion, kind, null);
+	return formatResourceAddress({apiVersion, kind, namespace: hasNamespace ? namespace : null, name});
 };

@@ -128,15 +128,11 @@ const fetchPermissions = async (
 	queries: readonly PermissionQuery[],
 	signal: AbortSignal,
 ): ReturnType<Cluster['checkAccess']> => {
-	const namespaces = new Set(queries.map(({namespace}) => namespace).filter(namespace => namespace !== null))
-		.values()
-		.toArray();
+	const namespaces = new Set(queries.map(({namespace}) => namespace).filter(namespace => namespace !== null));
 	const reviews = new Map(
-		await Promise.all(
-			namespaces.map(
-				async namespace =>
-					[namespace, await limit(async () => fetchNamespaceRules(connection, namespace, signal))] as const,
-			),
+		await limit.map(
+			namespaces,
+			async namespace => [namespace, await fetchNamespaceRules(connection, namespace, signal)] as const,
 		),
 	);
 	const allowedByRules = queries.map(query => {
@@ -145,9 +141,7 @@ const fetchPermissions = async (
 		return isGranted ? true : found?.ok === true && found.value.complete ? false : null;
 	});
 	const undecided = queries.filter((_, index) => allowedByRules[index] === null).slice(0, maxAccessReviews);
-	const answers = await Promise.all(
-		undecided.map(async query => limit(async () => checkSinglePermission(connection, query, signal))),
-	);
+	const answers = await limit.map(undecided, async query => checkSinglePermission(connection, query, signal));
 	const failed = answers.find(answer => !answer.ok);
 	return failed?.ok === false && allowedByRules.every(answer => answer === null)
 		? failed
@@ -281,6 +275,7 @@ export const createKubernetesCluster = (
 	kinds: DiscoveryCache = createDiscoveryCache(connection),
 ): Cluster => {
 	const limit = pLimit(maxConcurrentRequests);
+	const context = {connection, kinds, limit, namespace: location.namespace};
 
 	return {
 		async identity(signal) {
@@ -291,7 +286,7 @@ export const createKubernetesCluster = (
 				return reloaded;
 			}
 
-			const {context, server, namespace} = location;
+			const {server, namespace} = location;
 			const asked = {
 				verb: 'get',
 				resource: 'namespaces',
@@ -313,19 +308,14 @@ export const createKubernetesCluster = (
 			}
 
 			return read.ok || ['forbidden', 'not-found'].includes(read.problem.code)
-				? ok({context, server, namespace, uid: read.ok ? getUid(read.value.value) : null})
+				? ok({context: location.context, server, namespace, uid: read.ok ? getUid(read.value.value) : null})
 				: read;
 		},
 		discover: kinds.discover,
-		read: async (targets, signal) =>
-			readObjects({connection, kinds, limit, namespace: location.namespace}, targets, signal),
+		read: async (targets, signal) => readObjects(context, targets, signal),
 		async list(query, signal) {
 			const finder = await kinds.finder([query], signal);
-			if (!finder.ok) {
-				return finder;
-			}
-
-			const served = finder.value(query);
+			const served = finder.ok ? finder.value(query) : finder;
 			if (!served.ok) {
 				return served;
 			}
@@ -338,10 +328,8 @@ export const createKubernetesCluster = (
 				? ok([])
 				: limit(async () => listObjects(connection, resource, query, signal));
 		},
-		dryRunApply: async (query, signal) =>
-			limit(async () => dryRunApply({connection, kinds, namespace: location.namespace}, query, signal)),
-		dryRunWrite: async (write, signal) =>
-			limit(async () => dryRunWrite({connection, kinds, namespace: location.namespace}, write, signal)),
+		dryRunApply: async (query, signal) => limit(async () => dryRunApply(context, query, signal)),
+		dryRunWrite: async (write, signal) => limit(async () => dryRunWrite(context, write, signal)),
 		log: async (query, signal) => limit(async () => fetchPodLog(connection, query, signal)),
 		checkAccess: async (questions, signal) => fetchPermissions(connection, limit, questions, signal),
 		version: async signal => limit(async () => fetchServerVersion(connection, signal)),

@@ -4,7 +4,7 @@ import {getJson} from './get.ts';
 import type {ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './connection/connection.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
-import {getApiGroup} from './resource-name.ts';
+import {getApiGroup, type KindVersion} from './resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from './types.ts';
 
 type GroupVersion = {readonly apiVersion: string; readonly kinds: readonly ServedKind[]; readonly isStale: boolean};
@@ -152,8 +152,6 @@ export const fetchServerVersion = async (
 	return response.ok ? ok(getStringField(response.value.value, 'gitVersion')) : response;
 };
 
-type GroupVersionKind = {readonly apiVersion: string; readonly kind: string};
-
 /**
  * Null if the kind is not served and so has no resources. Fails with `server-error` if its API group is unavailable.
  */
@@ -167,9 +165,9 @@ export type DiscoveryCache = {
 	 * fails if discovery does.
 	 */
 	readonly finder: (
-		requested: readonly GroupVersionKind[],
+		requested: readonly KindVersion[],
 		signal: AbortSignal,
-	) => Promise<Result<(requested: GroupVersionKind) => KindLookupResult>>;
+	) => Promise<Result<(requested: KindVersion) => KindLookupResult>>;
 	/** Clears the cache after a kind turns out to be no longer served. */
 	readonly forget: () => void;
 };
@@ -177,7 +175,7 @@ export type DiscoveryCache = {
 /** Prefers the exact API version, then any other served version, since all versions expose the same resources. */
 const findServedVersion = (
 	{kinds, unavailableGroups: unanswered}: Discovery,
-	{apiVersion, kind}: GroupVersionKind,
+	{apiVersion, kind}: KindVersion,
 ): ServedKind | null => {
 	const candidates = kinds.filter(
 		candidate => candidate.kind === kind && getApiGroup(candidate.apiVersion) === getApiGroup(apiVersion),
@@ -189,7 +187,7 @@ const findServedVersion = (
 	);
 };
 
-const resolveServedKind = (discovery: Discovery, requested: GroupVersionKind): KindLookupResult => {
+const resolveServedKind = (discovery: Discovery, requested: KindVersion): KindLookupResult => {
 	const found = findServedVersion(discovery, requested);
 	const group = getApiGroup(requested.apiVersion);
 	return found === null && discovery.unavailableGroups.some(version => getApiGroup(version) === group)
@@ -205,23 +203,16 @@ const resolveServedKind = (discovery: Discovery, requested: GroupVersionKind): K
 export const createDiscoveryCache = (connection: Connection): DiscoveryCache => {
 	let cached: Discovery | null = null;
 	let pending: {readonly signal: AbortSignal; readonly answer: Promise<Result<Discovery>>} | null = null;
-	const refresh: Cluster['discover'] = async signal => {
-		const found = await discoverApis(connection, signal);
-		if (found.ok) {
-			cached = found.value;
-		}
-
-		return found;
-	};
 
 	/** Concurrent calls with the same abort signal share one discovery request. */
 	const refreshShared: Cluster['discover'] = async signal => {
 		if (pending?.signal !== signal) {
-			pending = {signal, answer: refresh(signal)};
+			pending = {signal, answer: discoverApis(connection, signal)};
 		}
 
 		const request = pending;
 		const result = await request.answer;
+		cached = result.ok ? result.value : cached;
 		pending = pending === request ? null : pending;
 		return result;
 	};

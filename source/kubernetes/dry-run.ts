@@ -1,9 +1,17 @@
-import {getObjectField, getStringField, isApiObject, type JsonValue} from '../shared/json.ts';
+import {
+	asNonEmptyString,
+	getObjectField,
+	getStringField,
+	parseJson,
+	type ApiObject,
+	type JsonValue,
+} from '../shared/json.ts';
 import {ok, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseObjectResponse} from './get.ts';
 import type {ApiWriteRequest, Connection} from './connection/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
+import {getObjectList} from './object-fields.ts';
 import {buildJsonPatch} from './object-patch.ts';
 import {getLiveObjectName} from './resource-name.ts';
 import {buildCollectionPath, buildObjectPath, isPathSegment, type ResourceCollection} from './resource-path.ts';
@@ -20,18 +28,10 @@ const applyConflictPattern =
 	/^conflict with (?<manager>"(?:[^"\\]|\\.)*")(?: with subresource (?<subresource>"(?:[^"\\]|\\.)*"))?(?: using (?<apiVersion>\S+))?(?: at \S+)?$/u;
 
 /** Go quotes strings as JSON does, except for control characters, which field manager names cannot contain. */
-const unquoteGoString = (text: string): string => {
-	try {
-		return String(JSON.parse(text));
-	} catch {
-		return text.slice(1, -1);
-	}
-};
+const unquoteGoString = (text: string): string => asNonEmptyString(parseJson(text)) ?? text.slice(1, -1);
 
-const parseApplyConflicts = (details: Readonly<Record<string, unknown>>): readonly ApplyConflict[] => {
-	const causes: readonly unknown[] = Array.isArray(details['causes']) ? details['causes'] : [];
-	return causes
-		.filter(isApiObject)
+const parseApplyConflicts = (details: ApiObject): readonly ApplyConflict[] =>
+	getObjectList(details, 'causes')
 		.filter(cause => getStringField(cause, 'reason') === 'FieldManagerConflict')
 		.map(cause => {
 			const groups = applyConflictPattern.exec(getStringField(cause, 'message') ?? '')?.groups;
@@ -42,7 +42,6 @@ const parseApplyConflicts = (details: Readonly<Record<string, unknown>>): readon
 				path: getStringField(cause, 'field') ?? '',
 			};
 		});
-};
 
 /**
  * Extracts the missing permission, such as `patch deployments.apps`, from an RBAC denial. Returns null for other
@@ -93,18 +92,8 @@ const parseApplyRejection = ({
 	status,
 	text,
 }: ApiResponse): Exclude<DryRunApplyResult, {readonly kind: 'applied'}> | null => {
-	if (status < 400 || status === 401) {
-		return null;
-	}
-
-	let body: unknown;
-	try {
-		body = JSON.parse(text);
-	} catch {
-		return null;
-	}
-
-	if (!isApiObject(body) || getStringField(body, 'kind') !== 'Status') {
+	const body = status < 400 || status === 401 ? null : parseJson(text);
+	if (getStringField(body, 'kind') !== 'Status') {
 		return null;
 	}
 
@@ -120,10 +109,8 @@ const parseApplyRejection = ({
 			};
 };
 
-const createApplyRejection = (
-	code: Extract<DryRunApplyResult, {readonly kind: 'refused'}>['code'],
-	message: string,
-): Result<DryRunApplyResult> => ok({kind: 'refused', code, message, verb: null});
+const createApplyRejection = (code: ApplyRejection['code'], message: string): Result<DryRunApplyResult> =>
+	ok({kind: 'refused', code, message, verb: null});
 
 /** `namespace` is the default for namespaced resources that do not specify one. */
 type DryRunApplyContext = {readonly connection: Connection; readonly kinds: DiscoveryCache; readonly namespace: string};

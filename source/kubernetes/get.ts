@@ -1,8 +1,8 @@
 import {isApiObject, truncateToDisplayDepth, type JsonValue} from '../shared/json.ts';
-import {fail, ok, type Result} from '../shared/result.ts';
+import {ok, type Result} from '../shared/result.ts';
 import {checkResponseStatus, parseApiStatus, type ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './connection/connection.ts';
-import {parseJsonResponse, type ApiResponse} from './http/exchange.ts';
+import {failUnexpectedResponse, parseJsonResponse, type ApiResponse} from './http/exchange.ts';
 import {buildObjectPath, describeApiRequest, type ResourceCollection} from './resource-path.ts';
 import type {ResourceLookup, ServedKind} from './types.ts';
 
@@ -66,13 +66,7 @@ export const parseObjectResponse = (
 	}
 
 	const value = normalizeLiveObject(parsed.value, resource.served);
-	return value === null
-		? fail(
-				'server-error',
-				`The server at ${server} returned an unexpected response for ${resource.served.kind} ${name}.`,
-				'Check the server address in the kubeconfig.',
-			)
-		: ok(value);
+	return value === null ? failUnexpectedResponse(server, `for ${resource.served.kind} ${name}`) : ok(value);
 };
 
 /** Fetches one resource. Returns null if the server no longer serves its kind. */

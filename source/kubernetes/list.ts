@@ -1,24 +1,24 @@
-import {isApiObject, isList, parseJson, type JsonValue} from '../shared/json.ts';
-import {fail, ok, type Result} from '../shared/result.ts';
+import {getStringField, isApiObject, isList, parseJson, type JsonValue} from '../shared/json.ts';
+import {ok, type Result} from '../shared/result.ts';
 import {normalizeLiveObject} from './get.ts';
 import {checkResponseStatus, type ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './connection/connection.ts';
-import {parseJsonResponse, type ApiResponse} from './http/exchange.ts';
+import {failUnexpectedResponse, parseJsonResponse, type ApiResponse} from './http/exchange.ts';
 import {buildCollectionPath, describeApiRequest, type ResourceCollection} from './resource-path.ts';
 import type {ListQuery} from './types.ts';
 
 type PagedListRequest<T> = {
-	/** The collection path, without a query string. */
-	readonly path: string;
+	readonly resource: ResourceCollection;
 	/** Label and field selectors, as query parameters. */
 	readonly query: Readonly<Record<string, string>>;
-	readonly accept: string;
-	readonly asked: ApiRequestInfo;
+	readonly accept?: string;
+	/** Overrides the description of the request in errors. */
+	readonly asked?: Partial<ApiRequestInfo>;
 	readonly pageSize: number;
 	/** Whether to prefetch the next page while parsing this one. Wasteful if the caller may stop early. */
-	readonly ahead: boolean;
+	readonly ahead?: boolean;
 	/** Called when the response starts. Any list requested after that sees a snapshot at least as recent. */
-	readonly onHeaders: (() => void) | null;
+	readonly onHeaders?: (() => void) | null;
 	/** Converts each item while the response is still arriving, so that a large page is never in memory as a whole. */
 	readonly parseItem?: (item: unknown) => T;
 };
@@ -52,13 +52,7 @@ const peekContinueToken = (text: string): string | null => {
 	const metadata = /^\{(?:"kind":"\w+",)?(?:"apiVersion":"[\w./]+",)?"metadata":(?<metadata>\{[^{}]*\})/u.exec(
 		text.slice(0, 4096),
 	)?.groups?.['metadata'];
-	try {
-		return metadata === undefined
-			? null
-			: ((JSON.parse(metadata) as NonNullable<ListResponseBody['metadata']>).continue ?? null);
-	} catch {
-		return null;
-	}
+	return getStringField(parseJson(metadata ?? ''), 'continue');
 };
 
 const parseListPage = (response: ApiResponse, server: string): Result<ListResponseBody> => {
@@ -69,11 +63,7 @@ const parseListPage = (response: ApiResponse, server: string): Result<ListRespon
 
 	return isApiObject(parsed.value)
 		? ok(parsed.value as ListResponseBody)
-		: fail(
-				'server-error',
-				`The server at ${server} returned an unexpected response to a list request.`,
-				'Check the server address in the kubeconfig.',
-			);
+		: failUnexpectedResponse(server, 'to a list request');
 };
 
 const listHeadPattern =
@@ -131,13 +121,13 @@ export const createItemStream = <T>(
 export async function* listPages<T = unknown>(
 	connection: Connection,
 	{
-		path,
+		resource,
 		query,
-		accept,
-		asked: requestInfo,
+		accept = 'application/json',
+		asked,
 		pageSize,
-		ahead: shouldPrefetch,
-		onHeaders,
+		ahead,
+		onHeaders = null,
 		parseItem,
 	}: PagedListRequest<T>,
 	signal: AbortSignal,
@@ -148,7 +138,7 @@ export async function* listPages<T = unknown>(
 			limit: String(pageSize),
 			...(token !== '' && {continue: token}),
 		});
-		const url = `${path}?${parameters.toString()}`;
+		const url = `${buildCollectionPath(resource)}?${parameters.toString()}`;
 		if (parseItem === undefined) {
 			return connection.get(url, accept, signal, onHeaders);
 		}
@@ -187,12 +177,16 @@ export async function* listPages<T = unknown>(
 			continue;
 		}
 
-		const apiError = checkResponseStatus(response, requestInfo, connection.server);
+		const apiError = checkResponseStatus(
+			response,
+			{...describeApiRequest(resource, 'list', null), ...asked},
+			connection.server,
+		);
 		if (apiError !== null) {
 			return {ok: false, problem: apiError};
 		}
 
-		const prefetchedToken = shouldPrefetch ? peekContinueToken(response.text) : null;
+		const prefetchedToken = ahead ? peekContinueToken(response.text) : null;
 		if (prefetchedToken !== null) {
 			pendingPage = fetchPage(prefetchedToken);
 		}
@@ -242,13 +236,11 @@ export const listObjects = async (
 	const pages = listPages(
 		connection,
 		{
-			path: buildCollectionPath(resource),
+			resource,
 			query: {...(labelSelector !== null && {labelSelector}), ...(fieldSelector !== null && {fieldSelector})},
-			accept: 'application/json',
-			asked: describeApiRequest(resource, 'list', null),
+
 			pageSize: Math.min(limit ?? objectPageSize, objectPageSize),
 			ahead: limit === null,
-			onHeaders: null,
 		},
 		signal,
 	);

@@ -6,6 +6,7 @@ import {
 	isApiObject,
 	type ApiObject,
 } from '../shared/json.ts';
+import {getObjectList} from './object-fields.ts';
 
 /**
  * Returns a negative number if the first resourceVersion is older, a positive number if it is newer, and null if they
@@ -81,19 +82,13 @@ export const getRecordCacheKey = (object: StoredObject): string =>
 		? `${object.origin ?? ''}#${object.kind}/${object.namespace ?? ''}/${object.name}`
 		: `${object.uid}@${object.resourceVersion ?? ''}`;
 
-export const parseFieldManagerEntries = (metadata: ApiObject): readonly FieldManagerEntry[] => {
-	const entries = metadata['managedFields'];
-	return Array.isArray(entries)
-		? entries
-				.filter(isApiObject)
-				.map(entry => ({
-					manager: getStringField(entry, 'manager') ?? '',
-					operation: getStringField(entry, 'operation') ?? '',
-					subresource: getNonEmptyStringField(entry, 'subresource'),
-					time: getStringField(entry, 'time'),
-				}))
-		: [];
-};
+export const parseFieldManagerEntries = (metadata: ApiObject): readonly FieldManagerEntry[] =>
+	getObjectList(metadata, 'managedFields').map(entry => ({
+		manager: getStringField(entry, 'manager') ?? '',
+		operation: getStringField(entry, 'operation') ?? '',
+		subresource: getNonEmptyStringField(entry, 'subresource'),
+		time: getStringField(entry, 'time'),
+	}));
 
 /**
  * Reads the metadata of a Secret, a ConfigMap or their `PartialObjectMetadata`. Returns null if it has no name.
@@ -105,10 +100,6 @@ export const parseStoredObject = (
 	kindHint: RecordKind,
 	origin: string | null = null,
 ): StoredObject | null => {
-	if (!isApiObject(value)) {
-		return null;
-	}
-
 	const metadata = getObjectField(value, 'metadata');
 	const name = getStringField(metadata, 'name');
 	if (name === null) {
@@ -151,3 +142,15 @@ export const parseLiveObjectMetadata = (value: unknown): LiveObjectMetadata | nu
 
 /** Identifies helm-triage's writes in `managedFields` and in the release history. */
 export const triageFieldManager = 'helm-triage';
+
+/** Metadata that the API server overwrites, whatever a request contains. */
+export const overwrittenMetadataKeys = ['creationTimestamp', 'generation', 'managedFields', 'selfLink'];
+
+/** Metadata that every stored resource gets from the API server. */
+export const assignedMetadataKeys = [...overwrittenMetadataKeys, 'uid', 'resourceVersion'];
+
+/** All metadata that the API server sets itself, and rejects or ignores on create. */
+export const serverMetadataKeys = [...assignedMetadataKeys, 'deletionTimestamp', 'deletionGracePeriodSeconds'];
+
+export const describeStoredObject = ({kind, name, namespace}: StoredObject): string =>
+	`${kind} ${name} in ${namespace ?? 'no namespace'}`;

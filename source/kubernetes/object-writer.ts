@@ -1,20 +1,19 @@
-import {getObjectField, getStringField, isApiObject, type JsonValue} from '../shared/json.ts';
+import type {JsonValue} from '../shared/json.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseMissingPermission} from './dry-run.ts';
-import {getUid} from './fields.ts';
+import {getUid, isTerminating} from './fields.ts';
 import {absentObjectResult, getObject, parseObjectResponse} from './get.ts';
 import {
-	checkDeleteResponse,
 	checkResponseStatus,
-	isWriteOutcomeUnknown,
 	markRejection,
 	parseApiStatus,
-	resolveWriteOutcome,
+	parseDeleteResponse,
+	settleWrite,
 	type ApiRequestInfo,
 	type WriteVerifier,
 } from './http/api-errors.ts';
-import type {Connection} from './connection/connection.ts';
+import type {ApiWriteRequest, Connection} from './connection/connection.ts';
 import type {ApiResponse} from './http/exchange.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
 import {buildJsonPatch, getPatchState} from './object-patch.ts';
@@ -125,10 +124,34 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			const object = parseLiveObjectMetadata(current);
 			return object?.uid === target.uid && object.resourceVersion === target.resourceVersion;
 		},
-		changed: current =>
-			createObjectChangedError(target, current === null ? 'was deleted' : 'was modified by another client'),
+		changed: change => createObjectChangedError(target, change),
+		describeMissing: 'was deleted',
 		unknown: 'Check the resource before you continue.',
 	});
+
+	/** `findApplied` recognizes the write in the reread resource, for when the response does not tell. */
+	const send = async <T>(
+		target: ObjectWriteTarget,
+		request: ApiWriteRequest,
+		parse: (response: ApiResponse) => Result<T>,
+		findApplied: (current: JsonValue) => Result<T> | null,
+	): Promise<Result<T>> => {
+		const response = await connection.write(request);
+		const requestInfo = describeApiRequest(
+			target.resource,
+			request.method === 'DELETE' ? 'delete' : 'patch',
+			target.name,
+		);
+		const problem = response.ok ? checkWriteResponse(response.value, requestInfo, target) : null;
+		const result: Result<T> =
+			problem === null ? (response.ok ? parse(response.value) : response) : {ok: false, problem};
+		// A failed `test` operation and a validation error have the same status. Rereading the resource
+		// distinguishes them.
+		const isRejected = response.ok && problem !== null && response.value.status < 500;
+		return settleWrite(createWriteVerifier(target), response, result, current =>
+			isRejected ? null : findApplied(current),
+		);
+	};
 
 	return {
 		async create(value, helmMethod) {
@@ -170,47 +193,14 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 			}
 
 			const {resource, name, uid} = target.value;
-			const requestInfo = describeApiRequest(resource, 'patch', name);
-			const response = await connection.write({
-				method: 'PATCH',
-				path: `${buildObjectPath(resource, name)}?fieldManager=${triageFieldManager}`,
-				text: JSON.stringify(buildJsonPatch(live, content)),
-			});
-			if (response.ok && response.value.status === 409) {
-				return createObjectChangedError(target.value, 'was modified');
-			}
-
-			const writeError = response.ok
-				? checkWriteResponse(response.value, requestInfo, target.value)
-				: response.problem;
-			const findWritten = (current: JsonValue): Result<JsonValue> | null =>
-				getUid(current) === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null;
-			if (writeError === null) {
-				const written = response.ok
-					? parseObjectResponse(response.value, {resource, verb: 'patch', name}, connection.server)
-					: response;
-				return written.ok
-					? written
-					: resolveWriteOutcome<JsonValue, JsonValue>(
-							createWriteVerifier(target.value),
-							written.problem,
-							findWritten,
-						);
-			}
-
-			if (writeError.code === 'not-found') {
-				return createObjectChangedError(target.value, 'was deleted');
-			}
-
-			// A failed `test` operation and a validation error have the same status. Rereading the resource
-			// distinguishes them.
-			const isRejected = response.ok && response.value.status < 500;
-			const result: Result<JsonValue> = isWriteOutcomeUnknown(writeError)
-				? await resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
-						isRejected ? null : findWritten(current),
-					)
-				: {ok: false, problem: writeError};
-			return markRejection(result, response);
+			const path = `${buildObjectPath(resource, name)}?fieldManager=${triageFieldManager}`;
+			return send(
+				target.value,
+				{method: 'PATCH', path, text: JSON.stringify(buildJsonPatch(live, content))},
+				response => parseObjectResponse(response, {resource, verb: 'patch', name}, connection.server),
+				current =>
+					getUid(current) === uid && getPatchState(current, content) === 'as-written' ? ok(current) : null,
+			);
 		},
 		async remove(live, propagation) {
 			const target = await resolveTarget(live);
@@ -225,39 +215,12 @@ export const createKubernetesObjectWriter = (connection: Connection, kinds: Disc
 				preconditions: {uid, resourceVersion},
 				propagationPolicy: propagation,
 			};
-			const response = await connection.write({
-				method: 'DELETE',
-				path: buildObjectPath(resource, name),
-				text: JSON.stringify(options),
-			});
-			if (response.ok && response.value.status === 409) {
-				return createObjectChangedError(target.value, 'was modified');
-			}
-
-			const requestError = response.ok
-				? checkWriteResponse(response.value, describeApiRequest(resource, 'delete', name), target.value)
-				: response.problem;
-			if (requestError?.code === 'not-found') {
-				return createObjectChangedError(target.value, 'was deleted');
-			}
-
-			const writeError =
-				requestError ?? (response.ok ? checkDeleteResponse(response.value, connection.server) : null);
-			if (writeError === null) {
-				return ok(null);
-			}
-
-			const isRejected = response.ok && requestError !== null && response.value.status < 500;
-			const isDeletedOrTerminating = (current: JsonValue): boolean =>
-				getUid(current) !== uid ||
-				(isApiObject(current) &&
-					getStringField(getObjectField(current, 'metadata'), 'deletionTimestamp') !== null);
-			const result: Result<null> = isWriteOutcomeUnknown(writeError)
-				? await resolveWriteOutcome(createWriteVerifier(target.value), writeError, current =>
-						!isRejected && isDeletedOrTerminating(current) ? ok(null) : null,
-					)
-				: {ok: false, problem: writeError};
-			return markRejection(result, response);
+			return send(
+				target.value,
+				{method: 'DELETE', path: buildObjectPath(resource, name), text: JSON.stringify(options)},
+				response => parseDeleteResponse(response, connection.server),
+				current => (getUid(current) !== uid || isTerminating(current) ? ok(null) : null),
+			);
 		},
 	};
 };

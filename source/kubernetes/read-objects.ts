@@ -1,12 +1,12 @@
 import type {LimitFunction} from 'p-limit';
-import {fail, ok, type AppError, type AppErrorCode, type Result} from '../shared/result.ts';
+import {fail, ok, type AppErrorCode, type Result} from '../shared/result.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {getName} from './fields.ts';
 import {absentObjectResult, getObject, normalizeLiveObject, type ObjectReadResult} from './get.ts';
 import type {Connection} from './connection/connection.ts';
 import {listPages} from './list.ts';
 import type {ObjectName} from './resource-name.ts';
-import {buildCollectionPath, describeApiRequest, isPathSegment, type ResourceCollection} from './resource-path.ts';
+import {buildCollectionPath, isPathSegment, type ResourceCollection} from './resource-path.ts';
 import type {Cluster, ResourceLookup} from './types.ts';
 
 /** Resources to read that share a kind and namespace. */
@@ -29,17 +29,10 @@ const maxBatchPages = 5;
  * Excludes Helm's release records from Secret and ConfigMap lists. They are large and are not part of a release's
  * manifest.
  */
-const excludeReleaseRecords = ({served: {apiVersion, kind}}: ResourceCollection): Readonly<Record<string, string>> => {
-	if (apiVersion !== 'v1') {
-		return {};
-	}
-
-	return kind === 'Secret'
-		? {fieldSelector: 'type!=helm.sh/release.v1'}
-		: kind === 'ConfigMap'
-			? {labelSelector: 'owner!=helm'}
-			: {};
-};
+const excludeReleaseRecords = ({served: {apiVersion, kind}}: ResourceCollection): Readonly<Record<string, string>> => ({
+	...(apiVersion === 'v1' && kind === 'Secret' && {fieldSelector: 'type!=helm.sh/release.v1'}),
+	...(apiVersion === 'v1' && kind === 'ConfigMap' && {labelSelector: 'owner!=helm'}),
+});
 
 /**
  * Looks up resources by listing their collection. Names that the list could not resolve have no entry in the result.
@@ -55,19 +48,8 @@ const listObjectsByName = async (
 	signal: AbortSignal,
 ): Promise<Result<ReadonlyMap<string, ObjectReadResult>>> => {
 	const query = excludeReleaseRecords(resource);
-	const pages = listPages(
-		connection,
-		{
-			path: buildCollectionPath(resource),
-			query,
-			accept: 'application/json',
-			asked: describeApiRequest(resource, 'list', null),
-			pageSize: Math.min(Math.max(names.length * pageItemsPerName, minBatchPageSize), maxBatchPageSize),
-			ahead: false,
-			onHeaders: null,
-		},
-		signal,
-	);
+	const pageSize = Math.min(Math.max(names.length * pageItemsPerName, minBatchPageSize), maxBatchPageSize);
+	const pages = listPages(connection, {resource, query, pageSize}, signal);
 	const requestedNames = new Set(names);
 	const found = new Map<string, ObjectReadResult>();
 	let size = 0;
@@ -135,12 +117,10 @@ const readObjectBatches = async (
 	batches: readonly ReadBatch[],
 	signal: AbortSignal,
 ): Promise<ReadonlyArray<ReadonlyMap<string, ObjectReadResult | null>>> => {
-	let fatalError: AppError | null = null;
-	const enqueue = async <T>(work: () => Promise<T>, onFatalError: (problem: AppError) => T): Promise<T> =>
-		limit(async () => (fatalError === null ? work() : onFatalError(fatalError)));
+	let fatalResult: ObjectReadResult | null = null;
 	const recordFatalError = (result: ObjectReadResult | null): void => {
 		if (result?.ok === false && fatalReadErrorCodes.has(result.problem.code)) {
-			fatalError ??= result.problem;
+			fatalResult ??= result;
 		}
 	};
 
@@ -150,10 +130,7 @@ const readObjectBatches = async (
 			const results = new Map<string, ObjectReadResult | null>(
 				names.length < minBatchSizeForList
 					? []
-					: await enqueue(
-							async () => listBatch(connection, batch, signal),
-							problem => new Map(names.map(name => [name, {ok: false, problem}])),
-						),
+					: await limit(async () => (fatalResult === null ? listBatch(connection, batch, signal) : [])),
 			);
 			for (const result of results.values()) {
 				recordFatalError(result);
@@ -161,26 +138,17 @@ const readObjectBatches = async (
 
 			// If an extension API server hangs, wait for one timeout per kind instead of one per resource.
 			let timeoutResult: ObjectReadResult | null = null;
-			await Promise.all(
-				names
-					.filter(name => !results.has(name))
-					.map(async name =>
-						enqueue(
-							async () => {
-								const result: ObjectReadResult | null =
-									timeoutResult ?? (await getObject(connection, resource, name, signal));
-								recordFatalError(result);
-								timeoutResult =
-									result?.ok === false && result.problem.code === 'timed-out'
-										? result
-										: timeoutResult;
-								results.set(name, result);
-							},
-							problem => {
-								results.set(name, {ok: false, problem});
-							},
-						),
-					),
+			const readByName = async (name: string): Promise<void> => {
+				const result: ObjectReadResult | null =
+					fatalResult ?? timeoutResult ?? (await getObject(connection, resource, name, signal));
+				recordFatalError(result);
+				timeoutResult = result?.ok === false && result.problem.code === 'timed-out' ? result : timeoutResult;
+				results.set(name, result);
+			};
+
+			await limit.map(
+				names.filter(name => !results.has(name)),
+				readByName,
 			);
 			return results;
 		}),
@@ -225,15 +193,8 @@ const readObjectsOnce = async (
 		groups.set(key, group);
 		return key;
 	});
-	const batchResults = await readObjectBatches(
-		context.connection,
-		context.limit,
-		groups
-			.values()
-			.map(({resource, names}) => ({resource, names: [...names]}))
-			.toArray(),
-		signal,
-	);
+	const batches = Array.from(groups.values(), ({resource, names}) => ({resource, names: [...names]}));
+	const batchResults = await readObjectBatches(context.connection, context.limit, batches, signal);
 	const byKey = new Map(groups.keys().map((key, index) => [key, batchResults[index]!]));
 	return resultsOrKeys.map((resultOrKey, index) =>
 		typeof resultOrKey === 'string' ? (byKey.get(resultOrKey)!.get(targets[index]!.name) ?? null) : resultOrKey,

@@ -1,11 +1,11 @@
 import {getObjectField, getStringField} from '../shared/json.ts';
 
-export type ObjectName = {
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly namespace: string | null;
-	readonly name: string;
-};
+export type KindVersion = {readonly apiVersion: string; readonly kind: string};
+
+export type ObjectName = KindVersion & {readonly namespace: string | null; readonly name: string};
+
+export const isSameKindVersion = (a: KindVersion, b: KindVersion): boolean =>
+	a.apiVersion === b.apiVersion && a.kind === b.kind;
 
 /** Returns an empty string for the core group. */
 export const getApiGroup = (apiVersion: string): string =>

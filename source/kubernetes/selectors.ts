@@ -1,5 +1,5 @@
-import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../shared/json.ts';
-import {getLabels, objectAt} from './fields.ts';
+import {getObjectField, getStringField, getStringMapField, type ApiObject} from '../shared/json.ts';
+import {getLabels, objectAt, textAt, type Labels} from './fields.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
 import type {ListQuery} from './types.ts';
 
@@ -8,10 +8,7 @@ type ObjectPredicate = (object: ApiObject) => boolean;
 /** One entry of `matchExpressions`. Every other form of label selector reduces to these. */
 type LabelRequirement = {readonly key: string; readonly operator: string | null; readonly values: readonly string[]};
 
-const matchesRequirement = (
-	{key, operator, values}: LabelRequirement,
-	labels: Readonly<Record<string, string>>,
-): boolean => {
+const matchesRequirement = ({key, operator, values}: LabelRequirement, labels: Labels): boolean => {
 	const exists = Object.hasOwn(labels, key);
 	const isListed = exists && values.includes(labels[key]!);
 	return operator === (exists ? 'Exists' : 'DoesNotExist') || operator === (isListed ? 'In' : 'NotIn');
@@ -50,40 +47,19 @@ const parseLabelTerm = (term: string): ObjectPredicate | null => {
 };
 
 /** Treats a missing field as an empty string, as the API server does. */
-const getSelectorFieldValue = (object: ApiObject, keys: readonly string[]): string => {
-	const [key = '', ...rest] = keys;
-	if (rest.length === 0) {
-		return getStringField(object, key) ?? '';
-	}
-
-	const inner = Object.hasOwn(object, key) ? object[key] : null;
-	return isApiObject(inner) ? getSelectorFieldValue(inner, rest) : '';
-};
+const getSelectorFieldValue = (object: ApiObject, path: string): string => textAt(object, path) ?? '';
 
 const parseFieldTerm = (term: string): ObjectPredicate | null => {
 	const equalityMatch = /^(?<path>[^!=]+)(?<operator>={1,2}|!=)(?<value>[^=]*)$/u.exec(term)?.groups;
 	return equalityMatch === undefined
 		? null
 		: object =>
-				(getSelectorFieldValue(object, equalityMatch['path']!.split('.')) === equalityMatch['value']) ===
+				(getSelectorFieldValue(object, equalityMatch['path']!) === equalityMatch['value']) ===
 				(equalityMatch['operator'] !== '!=');
 };
 
 /** Splits at commas outside parentheses. */
-const splitSelectorTerms = (selector: string): readonly string[] => {
-	const terms: string[] = [''];
-	let isInParentheses = false;
-	for (const character of selector) {
-		isInParentheses = character === '(' || (isInParentheses && character !== ')');
-		if (character === ',' && !isInParentheses) {
-			terms.push('');
-		} else {
-			terms[terms.length - 1] += character;
-		}
-	}
-
-	return terms;
-};
+const splitSelectorTerms = (selector: string): readonly string[] => selector.match(/(?:\([^)]*\)?|[^(,])+/gu) ?? [];
 
 const parseSelector = (
 	selector: string | null,
@@ -110,8 +86,6 @@ export const parseLabelSelector = (selector: string | null): ObjectPredicate | n
  */
 export const parseFieldSelector = (selector: string | null): ObjectPredicate | null =>
 	parseSelector(selector, parseFieldTerm);
-
-type Labels = Readonly<Record<string, string>>;
 
 const matchesAllRequirements = (matchLabels: Labels, expressions: readonly ApiObject[], labels: Labels): boolean =>
 	[

@@ -128,18 +128,11 @@ const watchCollection = async (
 
 export const createListWatcher = (connection: Connection): ListWatcher => ({
 	async list<T>(query: CollectionQuery, parse: (object: ApiObject) => T | null, signal: AbortSignal) {
+		const asked = {isOptional: query.isOptional ?? false};
+		const parseItem = (item: unknown): T | null => (isApiObject(item) ? parse(item) : null);
 		const pages = listPages(
 			connection,
-			{
-				path: buildCollectionPath(query),
-				query: getSelectors(query),
-				accept: 'application/json',
-				asked: {...describeApiRequest(query, 'list', null), isOptional: query.isOptional ?? false},
-				pageSize,
-				ahead: false,
-				onHeaders: null,
-				parseItem: item => (isApiObject(item) ? parse(item) : null),
-			},
+			{resource: query, query: getSelectors(query), asked, pageSize, parseItem},
 			signal,
 		);
 		let snapshot: CollectionSnapshot<T> = {items: [], resourceVersion: null};

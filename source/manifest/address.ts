@@ -1,5 +1,6 @@
-import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
-import {getChildMapping, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getApiGroup, type KindVersion, type ObjectName} from '../kubernetes/resource-name.ts';
+import type {ServedKind} from '../kubernetes/types.ts';
+import {asList, asMapping, getChildMapping, type Mapping} from '../shared/json.ts';
 import {getManifestString} from './document.ts';
 import type {ManifestDocument} from './types.ts';
 
@@ -81,15 +82,12 @@ export function isAddressOf(coreKind: string, address: string | null): boolean {
 }
 
 const listCrdVersions = (spec: Mapping): readonly string[] => {
-	const listed: JsonValue = spec['versions'] ?? null;
-	const names = Array.isArray(listed)
-		? listed.map((version: JsonValue) => (isMapping(version) ? getManifestString(version, 'name') : null))
-		: [];
+	const names = asList(spec['versions']).map(version => getManifestString(asMapping(version), 'name'));
 	return [...names, getManifestString(spec, 'version')].filter(name => name !== null);
 };
 
 const listCrdKinds = ({value}: ManifestDocument): KindScope[] => {
-	const spec = isMapping(value) ? getChildMapping(value, 'spec') : {};
+	const spec = getChildMapping(value, 'spec');
 	const kind = getManifestString(getChildMapping(spec, 'names'), 'kind');
 	const group = getManifestString(spec, 'group');
 	const scope = getManifestString(spec, 'scope');
@@ -118,13 +116,7 @@ export const listKnownKinds = (
 ): readonly KindScope[] => [...(served ?? []), ...listDeclaredKinds(documents)];
 
 /** A kind from API discovery or, offline, from the list of kinds common in charts. */
-export type ResolvableKind = {
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly plural?: string;
-	readonly shortNames?: readonly string[];
-	readonly namespaced?: boolean;
-};
+export type ResolvableKind = KindVersion & Partial<ServedKind>;
 
 /** The kubectl short names of built-in kinds, for input without API discovery. */
 const kindsByShortName: ReadonlyMap<string, string> = new Map([

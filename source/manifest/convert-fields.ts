@@ -1,35 +1,27 @@
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {getApiGroup, type KindVersion} from '../kubernetes/resource-name.ts';
+import {compact} from '../shared/compact.ts';
 import {
 	asList,
 	getChildMapping,
 	getOwnField,
 	isEmptyMapping,
-	isList,
 	isMapping,
+	omitKeys,
 	type JsonValue,
 	type Mapping,
 } from '../shared/json.ts';
-import type {KindVersion} from './removed-apis.ts';
 
-/** Returns a copy with one key set, preserving key order. An undefined value removes the key. */
-const withKey = (value: Mapping, key: string, next: JsonValue | undefined): Mapping =>
-	next === undefined
-		? Object.fromEntries(Object.entries(value).filter(([name]) => name !== key))
-		: {...value, [key]: next};
+/** Returns a copy with one key set, preserving key order. */
+const withKey = (value: Mapping, key: string, next: JsonValue): Mapping => ({...value, [key]: next});
 
 /** Returns a copy with one key renamed, preserving key order. */
 const renameKey = (value: Mapping, from: string, to: string): Mapping =>
 	Object.fromEntries(Object.entries(value).map(([name, child]) => [name === from ? to : name, child]));
 
 /** Transforms each mapping in a list field and leaves other items unchanged. */
-const mapListField = (value: Mapping, key: string, transform: (item: Mapping, index: number) => Mapping): Mapping =>
-	isList(value[key] ?? null)
-		? {
-				...value,
-				[key]: asList(getOwnField(value, key)).map((item, index) =>
-					isMapping(item) ? transform(item, index) : item,
-				),
-			}
+const mapListField = (value: Mapping, key: string, transform: (item: Mapping) => Mapping): Mapping =>
+	Array.isArray(value[key])
+		? {...value, [key]: asList(value[key]).map(item => (isMapping(item) ? transform(item) : item))}
 		: value;
 
 /** A field that is changed or removed in the target API version. `lossless` means that it has an equivalent there. */
@@ -39,21 +31,10 @@ type ConversionResult = {readonly value: Mapping; readonly flags: readonly Conve
 
 type ResourceConverter = (value: Mapping) => ConversionResult;
 
-const noteLosslessChange = (path: string, description: string): ConversionNote => ({
-	path,
-	what: description,
-	lossless: true,
-});
+const noteLosslessChange = (path: string, what: string): ConversionNote => ({path, what, lossless: true});
 
 /** A field that must be migrated manually. */
-const noteManualChange = (path: string, description: string): ConversionNote => ({
-	path,
-	what: description,
-	lossless: false,
-});
-
-/** For kinds whose schema is the same in both versions. */
-const skipConversion: ResourceConverter = value => ({value, flags: []});
+const noteManualChange = (path: string, what: string): ConversionNote => ({path, what, lossless: false});
 
 const metricSourceKeys: Readonly<Record<string, string>> = {
 	Resource: 'resource',
@@ -89,12 +70,8 @@ const convertMetricTarget = ({
 };
 
 const convertMetricSource = (source: Mapping): Mapping => {
-	if (!legacyMetricFields.some(key => Object.hasOwn(source, key))) {
-		return source;
-	}
-
 	const {metricName, metricSelector, selector, target, ...rest} = source;
-	const kept = Object.fromEntries(Object.entries(rest).filter(([key]) => !legacyMetricFields.includes(key)));
+	const kept = omitKeys(rest, legacyMetricFields);
 	const labelSelector = metricSelector ?? selector;
 	return {
 		...kept,
@@ -161,7 +138,7 @@ const convertWorkload: ResourceConverter = value => {
 
 	if (Object.hasOwn(convertedSpec, 'templateGeneration')) {
 		changes.push(noteLosslessChange('spec.templateGeneration', 'was removed; it was only a counter'));
-		convertedSpec = withKey(convertedSpec, 'templateGeneration', undefined);
+		convertedSpec = omitKeys(convertedSpec, ['templateGeneration']);
 	}
 
 	return {
@@ -205,28 +182,22 @@ const listIngressChanges = (spec: Mapping): readonly ConversionNote[] => {
 	const paths = asList(getOwnField(spec, 'rules'))
 		.flatMap(rule => (isMapping(rule) ? asList(getOwnField(getChildMapping(rule, 'http'), 'paths')) : []))
 		.filter(path => isMapping(path));
-	return [
-		...(Object.hasOwn(spec, 'backend')
-			? [noteLosslessChange('spec.backend', 'is renamed to spec.defaultBackend')]
-			: []),
-		...(paths.some(path => isLegacyIngressBackend(getChildMapping(path, 'backend'))) ||
-		isLegacyIngressBackend(getChildMapping(spec, 'backend'))
-			? [
-					noteLosslessChange(
-						'backend.serviceName, backend.servicePort',
-						'become backend.service.name and backend.service.port',
-					),
-				]
-			: []),
-		...(paths.some(path => !Object.hasOwn(path, 'pathType'))
-			? [
-					noteLosslessChange(
-						'spec.rules[].http.paths[].pathType',
-						'is now required; the old default was ImplementationSpecific',
-					),
-				]
-			: []),
-	];
+	const hasLegacyBackend = [spec, ...paths].some(parent =>
+		isLegacyIngressBackend(getChildMapping(parent, 'backend')),
+	);
+	return compact([
+		Object.hasOwn(spec, 'backend') && noteLosslessChange('spec.backend', 'is renamed to spec.defaultBackend'),
+		hasLegacyBackend &&
+			noteLosslessChange(
+				'backend.serviceName, backend.servicePort',
+				'become backend.service.name and backend.service.port',
+			),
+		paths.some(path => !Object.hasOwn(path, 'pathType')) &&
+			noteLosslessChange(
+				'spec.rules[].http.paths[].pathType',
+				'is now required; the old default was ImplementationSpecific',
+			),
+	]);
 };
 
 /** `networking.k8s.io/v1` renames the backend fields and requires `pathType` (Kubernetes deprecation guide, 1.22). */
@@ -242,13 +213,7 @@ const convertIngress: ResourceConverter = value => {
 		? renameKey(withKey(spec, 'backend', convertIngressBackend(backend)), 'backend', 'defaultBackend')
 		: spec;
 	const convertedSpec = mapListField(specWithDefaultBackend, 'rules', rule =>
-		isMapping(rule['http'])
-			? withKey(
-					rule,
-					'http',
-					mapListField(getChildMapping(rule, 'http'), 'paths', path => convertIngressPath(path)),
-				)
-			: rule,
+		isMapping(rule['http']) ? {...rule, http: mapListField(rule['http'], 'paths', convertIngressPath)} : rule,
 	);
 	return {value: withKey(value, 'spec', convertedSpec), flags: changes};
 };
@@ -259,40 +224,19 @@ const convertIngress: ResourceConverter = value => {
  */
 const convertDisruptionBudget: ResourceConverter = value => {
 	const {selector} = getChildMapping(value, 'spec');
-	return {
-		value,
-		flags: isEmptyMapping(selector)
-			? [
-					noteManualChange(
-						'spec.selector',
-						'is empty: it matched no pods, but would now match every pod in the namespace',
-					),
-				]
-			: [],
-	};
+	const what = 'is empty: it matched no pods, but would now match every pod in the namespace';
+	return {value, flags: isEmptyMapping(selector) ? [noteManualChange('spec.selector', what)] : []};
 };
 
 /** `v1beta3` renames `assuredConcurrencyShares` (Kubernetes deprecation guide, 1.29). */
 const convertPriorityLevel: ResourceConverter = value => {
 	const spec = getChildMapping(value, 'spec');
 	const limited = getChildMapping(spec, 'limited');
-	return Object.hasOwn(limited, 'assuredConcurrencyShares')
+	const [from, to] = ['assuredConcurrencyShares', 'nominalConcurrencyShares'];
+	return Object.hasOwn(limited, from)
 		? {
-				value: withKey(
-					value,
-					'spec',
-					withKey(
-						spec,
-						'limited',
-						renameKey(limited, 'assuredConcurrencyShares', 'nominalConcurrencyShares'),
-					),
-				),
-				flags: [
-					noteLosslessChange(
-						'spec.limited.assuredConcurrencyShares',
-						'is renamed to nominalConcurrencyShares',
-					),
-				],
+				value: {...value, spec: {...spec, limited: renameKey(limited, from, to)}},
+				flags: [noteLosslessChange(`spec.limited.${from}`, `is renamed to ${to}`)],
 			}
 		: {value, flags: []};
 };
@@ -375,7 +319,7 @@ const convertEndpointSlice: ResourceConverter = value => {
 			const topology = getChildMapping(endpoint, 'topology');
 			const [nodeName, zoneName] = [topology[hostnameLabel], topology[zoneLabel]];
 			return {
-				...withKey(endpoint, 'topology', undefined),
+				...omitKeys(endpoint, ['topology']),
 				...(nodeName !== undefined && {nodeName}),
 				...(zoneName !== undefined && {zone: zoneName}),
 			};
@@ -420,22 +364,19 @@ const convertWebhookConfiguration: ResourceConverter = value => {
 	const missing = legacyWebhookDefaults.filter(([key]) => webhookList.some(webhook => !Object.hasOwn(webhook, key)));
 	return {
 		value: missing.length === 0 ? value : mapListField(value, 'webhooks', applyLegacyWebhookDefaults),
-		flags: [
+		flags: compact([
 			...missing.map(([key, oldDefault]) =>
 				noteLosslessChange(
 					`webhooks[].${key}`,
 					`is set to its old default ${JSON.stringify(oldDefault)}, which no longer applies`,
 				),
 			),
-			...(webhookList.every(webhook => isDryRunSafe(webhook))
-				? []
-				: [
-						noteManualChange(
-							'webhooks[].sideEffects',
-							'must be None or NoneOnDryRun; ask the webhook author which applies',
-						),
-					]),
-		],
+			!webhookList.every(webhook => isDryRunSafe(webhook)) &&
+				noteManualChange(
+					'webhooks[].sideEffects',
+					'must be None or NoneOnDryRun; ask the webhook author which applies',
+				),
+		]),
 	};
 };
 
@@ -472,5 +413,5 @@ export const convertFields = (value: Mapping, {kind}: KindVersion, targetVersion
 	const key = `${getApiGroup(targetVersion)}/${kind}`;
 	return Object.hasOwn(convertersByKind, key) && !hasSameSchema(kind, targetVersion)
 		? convertersByKind[key]!(value)
-		: skipConversion(value);
+		: {value, flags: []};
 };

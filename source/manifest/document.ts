@@ -9,6 +9,7 @@ import {parseHelmYaml, type HelmYamlResult} from '../shared/go-yaml/read.ts';
 import {
 	asMapping,
 	asNonEmptyString,
+	getChildMapping,
 	getOwnField,
 	isApiObject,
 	isMapping,
@@ -64,9 +65,7 @@ const checkStringMap = allowMissing((value, path) =>
 const createFieldsCheck = (checks: Readonly<Record<string, TypeCheck>>): TypeCheck =>
 	allowMissing((value, path) =>
 		isApiObject(value)
-			? Object.entries(checks).flatMap(([key, check]) =>
-					check(Object.hasOwn(value, key) ? value[key] : null, [...path, key]),
-				)
+			? Object.entries(checks).flatMap(([key, check]) => check(getOwnField(value, key), [...path, key]))
 			: reportMismatch(path, 'a mapping'),
 	);
 
@@ -116,14 +115,12 @@ export const getManifestString = (value: Mapping, key: string): string | null =>
 	asNonEmptyString(getOwnField(value, key));
 
 /** Keeps only the entries whose value is a string. */
-const getManifestStringMap = (value: Mapping, key: string): Readonly<Record<string, string>> => {
-	const child = getOwnField(value, key);
-	return isMapping(child)
-		? Object.fromEntries(
-				Object.entries(child).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-			)
-		: {};
-};
+const getManifestStringMap = (value: Mapping, key: string): Readonly<Record<string, string>> =>
+	Object.fromEntries(
+		Object.entries(getChildMapping(value, key)).filter(
+			(entry): entry is [string, string] => typeof entry[1] === 'string',
+		),
+	);
 
 /** The type and identifying metadata of a document. */
 type ResourceHeader = Pick<
@@ -136,16 +133,6 @@ export type HeaderError = {
 	readonly code: ManifestErrorCode;
 	readonly message: string;
 	readonly path: TypeMismatch['path'];
-};
-
-export const emptyResourceHeader: ResourceHeader = {
-	apiVersion: null,
-	kind: null,
-	namespace: null,
-	name: null,
-	generateName: null,
-	labels: {},
-	annotations: {},
 };
 
 const describeTypeMismatch = ({path: [first, ...rest], expected}: TypeMismatch): string =>

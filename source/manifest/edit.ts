@@ -2,7 +2,7 @@
 import type {Sides} from '../shared/diff/change.ts';
 import type {YamlRange, YamlRangeMap} from '../shared/go-yaml/composer.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
-import {isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
+import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {ensureTrailingNewline, parseRawDocument} from './document.ts';
 import {splitRawDocuments} from './split.ts';
 import type {RawDocument} from './types.ts';
@@ -81,18 +81,10 @@ const buildReplaceEdit = ({text}: YamlSource, {start, end}: YamlRange, desired: 
 };
 
 /** Returns null if the individual keys cannot be located in the text. */
-const buildMappingEdits = (
-	source: YamlSource,
-	value: Readonly<Record<string, JsonValue>>,
-	desired: Readonly<Record<string, JsonValue>>,
-): readonly TextEdit[] | null => {
+const buildMappingEdits = (source: YamlSource, value: Mapping, desired: Mapping): readonly TextEdit[] | null => {
 	const rangesByKey = source.locations.get(value);
 	const names = new Set([...Object.keys(value), ...Object.keys(desired)]);
-	const ranges =
-		rangesByKey
-			?.values()
-			.toArray()
-			.toSorted((a, b) => a.start - b.start) ?? [];
+	const ranges = [...(rangesByKey?.values() ?? [])].toSorted((a, b) => a.start - b.start);
 	if (rangesByKey === undefined || ranges.length === 0) {
 		return null;
 	}
@@ -228,13 +220,11 @@ type EditedManifest =
 	/** The one-based line of a document that cannot be edited safely in place. */
 	| {readonly ok: false; readonly line: number};
 
-type DocumentReplacement = {readonly start: number; readonly end: number; readonly text: string};
-
 /** Returns null if the document is unchanged, or false if it cannot be rewritten. */
 const buildDocumentReplacement = (
 	rawDocument: RawDocument,
 	edit: (value: JsonValue) => DocumentEdit,
-): DocumentReplacement | null | false => {
+): TextEdit | null | false => {
 	const parsed = parseRawDocument(rawDocument);
 	if (!parsed.ok || parsed.value === null) {
 		return null;
@@ -260,21 +250,17 @@ const buildDocumentReplacement = (
  * `edit` receives each document as Helm parses it, without flattening lists. Invalid YAML is left unchanged.
  */
 export const editManifest = (manifest: string, edit: (value: JsonValue) => DocumentEdit): EditedManifest => {
-	let result = '';
-	let position = 0;
+	const edits: TextEdit[] = [];
 	for (const rawDocument of splitRawDocuments(manifest)) {
 		const replacement = buildDocumentReplacement(rawDocument, edit);
 		if (replacement === false) {
 			return {ok: false, line: rawDocument.line};
 		}
 
-		if (replacement === null) {
-			continue;
+		if (replacement !== null) {
+			edits.push(replacement);
 		}
-
-		result += manifest.slice(position, replacement.start) + replacement.text;
-		position = replacement.end;
 	}
 
-	return {ok: true, manifest: result + manifest.slice(position)};
+	return {ok: true, manifest: applyTextEdits(manifest, edits)};
 };

@@ -1,3 +1,4 @@
+import {chainComparisons, compareText} from '../shared/format.ts';
 import type {ManifestDocument} from './types.ts';
 
 /** Helm's install order (`kind_sorter.go`). The last two kinds are listed only in Helm 4. */
@@ -50,22 +51,12 @@ const getKindRank = (kinds: readonly string[], kind: string): number => {
 	return rank === -1 ? kinds.length : rank;
 };
 
-const createKindComparator =
-	(kinds: readonly string[]) =>
-	(a: string | null, b: string | null): number => {
-		const [left, right] = [a ?? '', b ?? ''];
-		const rankDifference = getKindRank(kinds, left) - getKindRank(kinds, right);
-		return rankDifference !== 0 || getKindRank(kinds, left) < kinds.length
-			? rankDifference
-			: left < right
-				? -1
-				: Number(left > right);
-	};
-
 type DocumentWithKind = Pick<ManifestDocument, 'kind'>;
 
 const sortByKind = <T extends DocumentWithKind>(documents: readonly T[], kinds: readonly string[]): readonly T[] =>
-	documents.toSorted((a, b) => createKindComparator(kinds)(a.kind, b.kind));
+	documents.toSorted(({kind: a}, {kind: b}) =>
+		chainComparisons(getKindRank(kinds, a ?? '') - getKindRank(kinds, b ?? ''), compareText(a ?? '', b ?? '')),
+	);
 
 const getKindOrder = (major: 3 | 4): readonly string[] =>
 	major === 4 ? kindInstallOrder : kindInstallOrder.slice(0, -helm4OnlyKindCount);

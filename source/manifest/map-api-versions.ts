@@ -1,9 +1,9 @@
-import {getApiGroup} from '../kubernetes/resource-name.ts';
-import {isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {getApiGroup, isSameKindVersion, type KindVersion} from '../kubernetes/resource-name.ts';
+import {asList, isMapping, type Mapping} from '../shared/json.ts';
 import {convertFields, type ConversionNote} from './convert-fields.ts';
 import {isResourceList, readResourceHeader} from './document.ts';
 import {editManifest, type DocumentEdit} from './edit.ts';
-import {findReplacementApi, isRemovedBuiltInApi, type KindVersion} from './removed-apis.ts';
+import {findReplacementApi, isRemovedBuiltInApi} from './removed-apis.ts';
 
 export type ServedApiSnapshot = {
 	readonly kinds: readonly KindVersion[];
@@ -27,16 +27,9 @@ type ManifestMigrationResult =
 	| {readonly ok: true; readonly manifest: string; readonly moves: readonly ApiMigration[]}
 	| {readonly ok: false; readonly line: number; readonly moves: readonly ApiMigration[]};
 
-const isNoLongerServed = (
-	{apiVersion, kind}: KindVersion,
-	{kinds, silent: unavailableGroups}: ServedApiSnapshot,
-): boolean =>
-	!unavailableGroups.has(getApiGroup(apiVersion)) &&
-	!kinds.some(served => served.apiVersion === apiVersion && served.kind === kind);
-
 /** Returns null if the kind needs no migration. */
 const findMigrationTarget = (kind: KindVersion, served: ServedApiSnapshot): Pick<ApiMigration, 'to' | 'why'> | null => {
-	if (!isNoLongerServed(kind, served)) {
+	if (served.silent.has(getApiGroup(kind.apiVersion)) || served.kinds.some(other => isSameKindVersion(other, kind))) {
 		return null;
 	}
 
@@ -81,7 +74,7 @@ const getListItemKind = ({apiVersion, kind}: KindVersion): KindVersion => ({
 
 const migrateList = (list: Mapping, kindVersion: KindVersion, served: ServedApiSnapshot): MigratedValue => {
 	const inherited = getListItemKind(kindVersion);
-	const items = Array.isArray(list['items']) ? (list['items'] as readonly JsonValue[]) : [];
+	const items = asList(list['items']);
 	const mapped = items.map(item =>
 		isMapping(item) ? migrateValue(item, resolveKindVersion(item, inherited), served) : {value: item, moves: []},
 	);
@@ -118,5 +111,5 @@ export const migrateApiVersions = (manifest: string, served: ServedApiSnapshot):
 		migrations.push(...mapped.moves);
 		return mapped.value === null ? {keep: false} : {keep: true, value: mapped.value};
 	});
-	return edited.ok ? {...edited, moves: migrations} : {...edited, moves: migrations};
+	return {...edited, moves: migrations};
 };

@@ -1,21 +1,12 @@
 import type {Hook, Release} from '../helm/types.ts';
 import {getAnnotations} from '../kubernetes/fields.ts';
-import type {ObjectName} from '../kubernetes/resource-name.ts';
+import type {KindVersion, ObjectName} from '../kubernetes/resource-name.ts';
 import {formatResourceAddress, isNamespaced, listKnownKinds, type KindScope} from './address.ts';
-import type {KindVersion} from './removed-apis.ts';
 import {splitManifest, splitRawDocuments} from './split.ts';
 import type {ManifestDocument} from './types.ts';
 
 /** A manifest resource with its namespace and address resolved. */
-export type ManifestObject = {
-	readonly address: string;
-	readonly apiVersion: string;
-	readonly kind: string;
-	/** Null for a cluster-scoped resource. */
-	readonly namespace: string | null;
-	readonly name: string;
-	readonly document: ManifestDocument;
-};
+export type ManifestObject = ObjectName & {readonly address: string; readonly document: ManifestDocument};
 
 /** Returns null if the document has no apiVersion, kind or name. */
 const resolveObjectName = (
@@ -79,38 +70,17 @@ export type ManifestChanges = {
 	readonly before: ReadonlyMap<string, ManifestObject>;
 };
 
-type ContentLine = {readonly end: number; readonly text: string};
-
-/** Skips blank lines and comments. Returns null at the end of the text. */
-const findNextContentLine = (text: string, from: number): ContentLine | null => {
-	for (let start = from; start < text.length;) {
-		const found = text.indexOf('\n', start);
-		const end = found === -1 ? text.length : found + 1;
-		const line = text.slice(start, end).trimEnd();
-		if (line !== '' && !line.trimStart().startsWith('#')) {
-			return {end, text: line};
-		}
-
-		start = end;
-	}
-
-	return null;
-};
+/** Also drops blank lines and trailing whitespace. */
+const stripComments = (text: string): string =>
+	text
+		.split('\n')
+		.map(line => line.trimEnd())
+		.filter(line => line !== '' && !line.trimStart().startsWith('#'))
+		.join('\n');
 
 /** Ignores comments, blank lines and trailing whitespace, which differ between Helm versions for the same chart. */
-const hasSameContent = (left: string, right: string): boolean => {
-	if (left === right) {
-		return true;
-	}
-
-	let [leftLine, rightLine] = [findNextContentLine(left, 0), findNextContentLine(right, 0)];
-	while (leftLine !== null && rightLine !== null && leftLine.text === rightLine.text) {
-		leftLine = findNextContentLine(left, leftLine.end);
-		rightLine = findNextContentLine(right, rightLine.end);
-	}
-
-	return leftLine === null && rightLine === null;
-};
+const hasSameContent = (left: string, right: string): boolean =>
+	left === right || stripComments(left) === stripComments(right);
 
 /**
  * Compares the current manifest with a rollback target, keeping the order of the target.
@@ -146,8 +116,6 @@ const hookAnnotation = 'helm.sh/hook';
 export const isHook = ({annotations}: Pick<ManifestDocument, 'annotations'>): boolean =>
 	Object.hasOwn(annotations, hookAnnotation);
 
-const isListKind = ({kind}: KindVersion): boolean => kind.endsWith('List');
-
 /**
  * Finds the distinct kinds in a manifest from its top-level `apiVersion` and `kind` lines, because fully parsing a long
  * history takes seconds.
@@ -163,10 +131,7 @@ export const scanManifestKinds = (manifest: string): readonly KindVersion[] => {
 		}
 	}
 
-	return kinds
-		.values()
-		.filter(found => !isListKind(found))
-		.toArray();
+	return [...kinds.values()].filter(({kind}) => !kind.endsWith('List'));
 };
 
 const manifestKinds = new WeakMap<Release, readonly KindVersion[]>();
@@ -181,8 +146,6 @@ export const listManifestKinds = (release: Release): readonly KindVersion[] => {
 type Annotations = Readonly<Record<string, string>>;
 
 const resourcePolicyAnnotation = 'helm.sh/resource-policy';
-
-const getResourcePolicy = (annotations: Annotations): string | null => annotations[resourcePolicyAnnotation] ?? null;
 
 /** The exact spelling that every Helm operation honors. */
 export const keepPolicyAnnotation = {key: resourcePolicyAnnotation, value: 'keep'} as const;
@@ -212,7 +175,7 @@ const getUninstallAnnotations = ({annotations, listed}: AnnotatedDocument): Mani
  * list, never its own (verified on Helm 3.22.0 and 4.3.1).
  */
 export const getUninstallPolicy = (document: AnnotatedDocument): string | null =>
-	getResourcePolicy(getUninstallAnnotations(document));
+	getUninstallAnnotations(document)[resourcePolicyAnnotation] ?? null;
 
 /**
  * Whether uninstall keeps the resource and reports it as kept. With any other policy value, Helm leaves it behind

@@ -1,4 +1,4 @@
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {getApiGroup, isSameKindVersion, type KindVersion} from '../kubernetes/resource-name.ts';
 
 /** A kind that stored manifests use but the API server no longer serves. */
 export type RemovedApi = {
@@ -9,7 +9,7 @@ export type RemovedApi = {
 	/** Addresses of the affected resources in the latest revision, the deployed revision and the rollback target. */
 	readonly objects: readonly string[];
 	/** The replacement API, or null if none is known. */
-	readonly successor: {readonly apiVersion: string; readonly kind: string} | null;
+	readonly successor: KindVersion | null;
 	/** How many of the resources exist under the replacement API, or null if not checked. */
 	readonly live: number | null;
 };
@@ -21,11 +21,10 @@ export type StoredApis = {
 	readonly unavailableGroups: readonly string[];
 };
 
-export type KindVersion = {readonly apiVersion: string; readonly kind: string};
-
 /** `to` is null if the kinds were removed without a replacement. */
 type ApiRemoval = readonly [from: string, kinds: readonly string[], to: string | null];
 
+const flowControlKinds = ['FlowSchema', 'PriorityLevelConfiguration'];
 const rbacKinds = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'];
 
 /**
@@ -72,21 +71,9 @@ const apiRemovals: readonly ApiRemoval[] = [
 		['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment', 'CSIStorageCapacity'],
 		'storage.k8s.io/v1',
 	],
-	[
-		'flowcontrol.apiserver.k8s.io/v1beta1',
-		['FlowSchema', 'PriorityLevelConfiguration'],
-		'flowcontrol.apiserver.k8s.io/v1beta3',
-	],
-	[
-		'flowcontrol.apiserver.k8s.io/v1beta2',
-		['FlowSchema', 'PriorityLevelConfiguration'],
-		'flowcontrol.apiserver.k8s.io/v1beta3',
-	],
-	[
-		'flowcontrol.apiserver.k8s.io/v1beta3',
-		['FlowSchema', 'PriorityLevelConfiguration'],
-		'flowcontrol.apiserver.k8s.io/v1',
-	],
+	['flowcontrol.apiserver.k8s.io/v1beta1', flowControlKinds, 'flowcontrol.apiserver.k8s.io/v1beta3'],
+	['flowcontrol.apiserver.k8s.io/v1beta2', flowControlKinds, 'flowcontrol.apiserver.k8s.io/v1beta3'],
+	['flowcontrol.apiserver.k8s.io/v1beta3', flowControlKinds, 'flowcontrol.apiserver.k8s.io/v1'],
 ];
 
 export const formatKindVersionKey = ({apiVersion, kind}: KindVersion): string => `${apiVersion} ${kind}`;
@@ -121,8 +108,7 @@ const compareVersionPriority = (a: string, b: string): number => {
  * the kind in the same group, which covers CRDs. Returns null if there is none.
  */
 export const findReplacementApi = (kind: KindVersion, served: readonly KindVersion[]): KindVersion | null => {
-	const isServed = (candidate: KindVersion): boolean =>
-		served.some(entry => formatKindVersionKey(entry) === formatKindVersionKey(candidate));
+	const isServed = (candidate: KindVersion): boolean => served.some(entry => isSameKindVersion(entry, candidate));
 	let apiVersion = replacementVersions.get(formatKindVersionKey(kind)) ?? null;
 	while (apiVersion !== null && !isServed({apiVersion, kind: kind.kind})) {
 		apiVersion = replacementVersions.get(formatKindVersionKey({apiVersion, kind: kind.kind})) ?? null;

@@ -1,8 +1,8 @@
+import {compact} from '../shared/compact.ts';
 import {countLineBreaks} from '../shared/format.ts';
 import {parseHelmYaml} from '../shared/go-yaml/read.ts';
-import {isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
+import {asMapping, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {
-	emptyResourceHeader,
 	ensureTrailingNewline,
 	flattenResourceList,
 	isResourceList,
@@ -151,16 +151,14 @@ export const blocksHelmBuild = ({code}: ManifestError): boolean => !nonBlockingE
  * (verified on Helm 3.22.0 and 4.3.1).
  */
 const findSeparatorErrors = (rawDocument: RawDocument): readonly ManifestError[] =>
-	rawDocument.glued
-		? [
-				{
-					code: 'glued-separator',
-					message: 'Content follows the document separator on the same line (---text).',
-					line: rawDocument.line,
-					column: 4,
-				},
-			]
-		: [];
+	compact([
+		rawDocument.glued && {
+			code: 'glued-separator',
+			message: 'Content follows the document separator on the same line (---text).',
+			line: rawDocument.line,
+			column: 4,
+		},
+	]);
 
 const maxErrorsPerCode = 10;
 
@@ -171,21 +169,17 @@ const listValueWarnings = (
 	{rounded, ambiguous}: {readonly rounded: readonly number[]; readonly ambiguous: readonly number[]},
 	resolvePosition: PositionResolver,
 ): readonly ValueWarning[] => {
-	const createWarning =
-		(code: ManifestErrorCode, message: string) =>
-		(offset: number): ValueWarning => ({offset, error: {code, message, ...resolvePosition(offset)}});
+	const warn = (offsets: readonly number[], code: ManifestErrorCode, message: string): ValueWarning[] =>
+		offsets
+			.slice(0, maxErrorsPerCode)
+			.map(offset => ({offset, error: {code, message, ...resolvePosition(offset)}}));
 	return [
-		...rounded
-			.slice(0, maxErrorsPerCode)
-			.map(createWarning('rounded-number', 'An integer is too large for helm-triage to compare exactly.')),
-		...ambiguous
-			.slice(0, maxErrorsPerCode)
-			.map(
-				createWarning(
-					'ambiguous-key',
-					'Two keys convert to the same string, so Helm picks one of them at random.',
-				),
-			),
+		...warn(rounded, 'rounded-number', 'An integer is too large for helm-triage to compare exactly.'),
+		...warn(
+			ambiguous,
+			'ambiguous-key',
+			'Two keys convert to the same string, so Helm picks one of them at random.',
+		),
 	];
 };
 
@@ -268,7 +262,7 @@ const buildManifestDocument = (
 	offset: number,
 	rest: DocumentContent,
 ): ManifestDocument => ({
-	...(isMapping(rest.value) ? readResourceHeader(rest.value) : emptyResourceHeader),
+	...readResourceHeader(asMapping(rest.value)),
 	source,
 	line: resolvePosition(offset).line,
 	text: rawDocument.text,
@@ -350,36 +344,22 @@ function buildManifestDocuments(rawDocument: RawDocument): readonly ManifestDocu
 
 	const valueWarnings = listValueWarnings(parsed, context.at);
 	const errors = validateDocumentValue(parsed.value);
-	if (errors.length > 0) {
-		return [
-			buildManifestDocument(context, parsed.start, {
-				content: 'invalid',
-				value: parsed.value,
-				errors: [
-					...locateHeaderErrors(
-						createFieldLocator(ensureTrailingNewline(rawDocument.text)),
-						context,
-						errors,
-						[],
-					),
-					...valueWarnings.map(({error}) => error),
-				],
-			}),
-		];
-	}
-
-	if (isMapping(parsed.value) && isResourceList(parsed.value)) {
+	if (errors.length === 0 && isMapping(parsed.value) && isResourceList(parsed.value)) {
 		const items = buildListItemDocuments(parsed.value, context, valueWarnings);
 		return items.length === 0
 			? [buildManifestDocument(context, parsed.start, {content: 'empty', value: null, errors: []})]
 			: items;
 	}
 
+	const located =
+		errors.length === 0
+			? []
+			: locateHeaderErrors(createFieldLocator(ensureTrailingNewline(rawDocument.text)), context, errors, []);
 	return [
 		buildManifestDocument(context, parsed.start, {
-			content: 'object',
+			content: errors.length === 0 ? 'object' : 'invalid',
 			value: parsed.value,
-			errors: valueWarnings.map(({error}) => error),
+			errors: [...located, ...valueWarnings.map(({error}) => error)],
 		}),
 	];
 }

@@ -6,6 +6,7 @@ import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import {parseFieldSelector, parseLabelSelector} from '../kubernetes/selectors.ts';
 import type {Cluster, ListQuery, ResourceLookup} from '../kubernetes/types.ts';
 import {isNamespaced} from '../manifest/address.ts';
+import {getFileErrorCode} from '../shared/files.ts';
 import {chainComparisons, compareText} from '../shared/format.ts';
 import {getObjectField, isMapping, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
@@ -164,7 +165,7 @@ export const createOfflineCluster = (
 			return signal.aborted ? fail('interrupted', `Reading ${label} was interrupted.`) : result;
 		} catch (error) {
 			// The files can be deleted while the UI is open.
-			if (error instanceof Error && 'code' in error && error.code === 'ENOENT') {
+			if (getFileErrorCode(error) === 'ENOENT') {
 				return fail('input-unreadable', `Cannot read ${label}: it no longer exists.`);
 			}
 

@@ -3,6 +3,7 @@ import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {LogSource} from '../health/types.ts';
 import type {StoredRecord} from '../kubernetes/object-metadata.ts';
+import type {KindVersion, ObjectName} from '../kubernetes/resource-name.ts';
 import type {ServedKind} from '../kubernetes/types.ts';
 import {asNonEmptyString, isApiObject, parseJson, type JsonValue} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
@@ -23,23 +24,13 @@ export const findDemoFolder = (): string => {
 };
 
 /** A recorded resource, exactly as the API returned it. */
-export type ScenarioResource = {
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly namespace: string | null;
-	readonly name: string;
-	readonly value: JsonValue;
-};
+export type ScenarioResource = ObjectName & {readonly value: JsonValue};
 
 /** The last lines of a container's log, oldest first. */
 export type ScenarioLog = LogSource & {readonly lines: readonly string[]};
 
 /** A kind whose resources were all recorded in these namespaces. */
-export type FullyRecordedKind = {
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly namespaces: readonly string[];
-};
+export type FullyRecordedKind = KindVersion & {readonly namespaces: readonly string[]};
 
 /** The contents of `scenario.json`: information about the cluster that its resources do not contain. */
 export type ScenarioMetadata = {

@@ -3,6 +3,7 @@
 import {mkdir, readdir, writeFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {Release} from '../helm/types.ts';
+import {compact} from '../shared/compact.ts';
 import {describeFileError, getFileErrorCode} from '../shared/files.ts';
 import {printYaml} from '../shared/print-yaml.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
@@ -12,20 +13,17 @@ import {isSafeFileName} from '../helm/workspace.ts';
 /** `skipped` are chart files whose names are unsafe or collide with another file. */
 type Extraction = {readonly written: readonly string[]; readonly skipped: readonly string[]};
 
-const listFilesToExtract = (release: Release): readonly ExtractedFile[] => [
-	['values.yaml', printYaml(release.config)],
-	['manifest.yaml', release.manifest],
-	...(release.hooks.length === 0
-		? []
-		: [
-				[
-					'hooks.yaml',
-					release.hooks.map(hook => `---\n# Source: ${hook.path}\n${hook.manifest}\n`).join(''),
-				] as const,
-			]),
-	...(release.notes === null ? [] : [['NOTES.txt', release.notes] as const]),
-	...listChartFiles(release).map(([name, content]) => [`chart/${name}`, content] as const),
-];
+const listFilesToExtract = (release: Release): readonly ExtractedFile[] =>
+	compact<ExtractedFile>([
+		['values.yaml', printYaml(release.config)],
+		['manifest.yaml', release.manifest],
+		release.hooks.length > 0 && [
+			'hooks.yaml',
+			release.hooks.map(hook => `---\n# Source: ${hook.path}\n${hook.manifest}\n`).join(''),
+		],
+		release.notes !== null && ['NOTES.txt', release.notes],
+		...listChartFiles(release).map(([name, content]) => [`chart/${name}`, content] as const),
+	]);
 
 /** Returns false if the name collides with a file that was already written, or is too long. */
 const writeNewFile = async (target: string, content: string | Uint8Array): Promise<boolean> => {

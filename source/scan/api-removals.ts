@@ -1,5 +1,5 @@
+import type {KindVersion} from '../kubernetes/resource-name.ts';
 import {scanManifestKinds} from '../manifest/objects.ts';
-import type {KindVersion} from '../manifest/removed-apis.ts';
 import {getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
 import {formatRevisionList, getRevisionNumbers} from '../shared/format.ts';
 import {fail, ok, type Result} from '../shared/result.ts';

@@ -5,7 +5,7 @@ import type {ObjectName} from '../kubernetes/resource-name.ts';
 import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster, ResourceLookup} from '../kubernetes/types.ts';
 import {isRecordInScope} from '../release/history/identity.ts';
-import {parseRecordResponse} from '../release/storage/reader.ts';
+import {parseRecordResponse} from '../release/record/storage-object.ts';
 import type {ReleaseRecordListing, ReleaseStore} from '../release/storage/types.ts';
 import {buildListCacheKey} from '../session/cache.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';

@@ -1,13 +1,13 @@
 import {Buffer} from 'node:buffer';
 import {createHash} from 'node:crypto';
 import {backupResourceFolder, type BackupFile} from '../audit/types.ts';
-import {parseStoredObject, type StoredRecord} from '../kubernetes/object-metadata.ts';
+import type {StoredRecord} from '../kubernetes/object-metadata.ts';
 import type {ClusterIdentity} from '../kubernetes/types.ts';
 import {parseResourceAddress} from '../manifest/address.ts';
-import {getRecordPayload} from '../release/record/storage-object.ts';
+import {parseRecordResponse} from '../release/record/storage-object.ts';
 import type {PlannedPatch} from '../release/storage/types.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
-import {isApiObject, isList, isMapping, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
+import {isList, isMapping, parseJson, type JsonValue, type Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 
 /** This is not a valid Kubernetes name, so it cannot collide with a release record's file. */
@@ -147,13 +147,8 @@ const parseSavedPlan = (value: JsonValue): SavedPlan | null => {
 		: null;
 };
 
-const parseSavedRecord = (content: string): StoredRecord | null => {
-	const value = parseJson(content);
-	const object = parseStoredObject(value, 'Secret');
-	return object === null || !isApiObject(value)
-		? null
-		: {object, payload: getRecordPayload(value, object.kind), raw: content};
-};
+const parseSavedRecord = (content: string): StoredRecord | null =>
+	parseRecordResponse(parseJson(content), 'Secret', content);
 
 /** Kubernetes names cannot start with `_`, so that prefix is reserved for backup metadata. */
 export const isRecordFile = ({name}: {readonly name: string}): boolean =>

@@ -1,4 +1,4 @@
-import type {HelmRunner} from '../helm/types.ts';
+import type {HelmBinary} from '../helm/types.ts';
 import {minBatchSizeForList} from '../kubernetes/read-objects.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, ListQuery, PermissionQuery, ResourceLookup} from '../kubernetes/types.ts';
@@ -6,6 +6,7 @@ import {readManifestDocuments} from '../manifest/objects.ts';
 import type {StoredApis} from '../manifest/removed-apis.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import type {History} from '../release/history/types.ts';
+import {uniqueBy} from '../shared/compact.ts';
 import {getObjectField, getStringField, isMapping} from '../shared/json.ts';
 import {fail, notRequested, ok, type MaybeKnown, type Result} from '../shared/result.ts';
 import {readRemovedApis} from './served-apis.ts';
@@ -105,14 +106,12 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 		},
 		async read(targets, signal) {
 			const names = targets.map(target => buildResourceCacheKey(target));
-			const uncached = new Map(targets.map((target, index) => [names[index]!, target]))
-				.entries()
-				.filter(([name]) => !objects.has(name))
-				.map(([, target]) => target);
-			for (const batch of Map.groupBy(
-				uncached,
-				target => collections.has(buildCollectionKey(target)) && buildCollectionKey(target),
-			).values()) {
+			const uncached = uniqueBy(targets, buildResourceCacheKey).filter(
+				target => !objects.has(buildResourceCacheKey(target)),
+			);
+			const getBatchKey = (target: ObjectName): string | false =>
+				collections.has(buildCollectionKey(target)) && buildCollectionKey(target);
+			for (const batch of Map.groupBy(uncached, getBatchKey).values()) {
 				const responses = readCollection(batch, signal);
 				for (const [index, target] of batch.entries()) {
 					objects.set(
@@ -127,11 +126,6 @@ export const createCachedCluster = (cluster: Cluster): Cluster => {
 	};
 };
 
-const cacheHelmDetection = (helm: HelmRunner): HelmRunner => {
-	const found = createPromiseCache<Awaited<ReturnType<HelmRunner['find']>>>();
-	return {...helm, find: async signal => found('', async () => helm.find(signal))};
-};
-
 /**
  * Creates a session that caches cluster reads, Helm detection and parsed manifests. Aborted reads are cached too, so
  * all callers must share one abort signal.
@@ -139,12 +133,14 @@ const cacheHelmDetection = (helm: HelmRunner): HelmRunner => {
 export const createCachedSession = (session: Session): CachedSession => {
 	const documents = createPromiseCache<readonly ManifestDocument[]>();
 	const apis = createPromiseCache<MaybeKnown<StoredApis>, History>();
+	const binary = createPromiseCache<Result<HelmBinary>>();
+	const {helm} = session;
 	const cluster = session.cluster === null ? null : createCachedCluster(session.cluster);
 	const cachedSession: CachedSession = {
 		...session,
 		clock: {...session.clock, now: () => session.location.snapshotTime ?? session.clock.now()},
 		cluster,
-		helm: session.helm === null ? null : cacheHelmDetection(session.helm),
+		helm: helm && {...helm, find: async signal => binary('', async () => helm.find(signal))},
 		documents: async (manifest, signal) => documents(manifest, async () => readManifestDocuments(manifest, signal)),
 		apis: async (history, signal) =>
 			cluster === null

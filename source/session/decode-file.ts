@@ -12,6 +12,7 @@ import type {DecodedRecord} from '../release/record/types.ts';
 import {createProgressStep, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok} from '../shared/result.ts';
 import {findRelease, type ReleaseQuery} from './find-release.ts';
+import {decodeAndLearn} from './load-history.ts';
 import type {Session} from './types.ts';
 
 export type DecodedInput = Pick<ParsedInput, 'kind' | 'syntaxErrors' | 'problems' | 'notes'> & {
@@ -54,12 +55,6 @@ export const decodeInput = (bytes: Uint8Array, limits: InputLimits, name = 'inpu
 /** The session services that work without a cluster or a `--from` directory. */
 export type LocalSession = Pick<Session, 'files' | 'redactor' | 'maxDecodedBytes'>;
 
-/** The contents of one input: release records (including corrupt ones), other resources and parse errors. */
-export type DecodedFile = DecodedInput;
-
-/** Half the runtime's maximum string length, which is far more than a dump of all release records in a cluster. */
-export const maxDecodeInputBytes = maxInputBytes;
-
 /**
  * Decodes every release record in a file (`-` for standard input), starting from any encoding layer. An input without
  * records is not an error; the caller reports it.
@@ -69,10 +64,10 @@ export async function* decodeFile(
 	session: LocalSession,
 	input: {readonly path: string},
 	signal: AbortSignal,
-): AsyncTask<DecodedFile> {
+): AsyncTask<DecodedInput> {
 	const name = input.path === '-' ? 'standard input' : input.path;
 	yield createProgressStep(`reading ${name}`);
-	const read = await session.files.readInput(input.path, maxDecodeInputBytes, signal);
+	const read = await session.files.readInput(input.path, maxInputBytes, signal);
 
 	if (!read.ok) {
 		return read;
@@ -95,7 +90,7 @@ export async function* decodeRecordByName(
 	session: Session,
 	query: ReleaseQuery & {readonly objectName: string},
 	signal: AbortSignal,
-): AsyncTask<DecodedFile> {
+): AsyncTask<DecodedInput> {
 	const found = yield* findRelease(session, query, signal);
 	if (!found.ok) {
 		return found;
@@ -116,10 +111,7 @@ export async function* decodeRecordByName(
 		return stored;
 	}
 
-	const record = decodeRecord(stored.value, {maxBytes: session.maxDecodedBytes});
-	if (record.release !== null) {
-		session.redactor.learnRelease(record.release);
-	}
+	const record = decodeAndLearn(session, stored.value);
 
 	const copies = objects.filter(({name}) => name === object.name).length;
 	const notes =

@@ -2,6 +2,7 @@ import {listHelmReleases} from '../gitops/collect.ts';
 import {findHelmReleaseByName, formatHelmRelease} from '../gitops/helm-release.ts';
 import {createReader, type OptionalKindReader} from '../gitops/reader.ts';
 import type {StorageDriver, StoredObject} from '../kubernetes/object-metadata.ts';
+import type {ReleaseAddress} from '../release/address.ts';
 import {
 	belongsToRelease,
 	getLabelStatus,
@@ -80,11 +81,8 @@ const formatReleaseNotFoundHint = (backend: ReleaseLookupSession['backend'], nam
 		: 'Run helm-triage list to see all releases. If the release uses another storage driver, set --driver.';
 
 const failReleaseNotFound = (
-	{
-		name,
-		namespace,
-		backend,
-	}: {readonly name: string; readonly namespace: string; readonly backend: ReleaseLookupSession['backend']},
+	{name, namespace}: ReleaseAddress,
+	backend: Session['backend'],
 	clusterListing: Result<ReleaseRecordListing>,
 	namespaces: readonly string[],
 ): ReturnType<typeof fail> => {
@@ -189,24 +187,18 @@ export async function* findRelease(
 	const objects = clusterListing.ok ? clusterListing.value.objects : [];
 	const namespaces = new Set(objects.map(object => object.namespace)).values().toArray();
 	const withoutNamespace = objects.filter(object => object.namespace === null);
-	if (clusterListing.ok && namespace !== null && session.backend === 'folder' && withoutNamespace.length > 0) {
+	const matches = namespace === null ? (namespaces.length === 1 ? objects : []) : withoutNamespace;
+	if (clusterListing.ok && session.backend === 'folder' && matches.length > 0) {
 		return ok({
-			namespace: null,
-			objects: filterToSingleDriver(withoutNamespace, session.driver),
-			listing: clusterListing.value,
-		});
-	}
-
-	if (clusterListing.ok && namespace === null && session.backend === 'folder' && namespaces.length === 1) {
-		return ok({
-			namespace: namespaces[0]!,
-			objects: filterToSingleDriver(objects, session.driver),
+			namespace: matches[0]!.namespace,
+			objects: filterToSingleDriver(matches, session.driver),
 			listing: clusterListing.value,
 		});
 	}
 
 	const notFound = failReleaseNotFound(
-		{name, namespace: requested, backend: session.backend},
+		{name, namespace: requested},
+		session.backend,
 		clusterListing,
 		namespaces
 			.filter(candidate => candidate !== null && candidate !== requested)
@@ -245,10 +237,8 @@ const findSimilarReleases = (
 		)
 		.toSorted((a, b) => Math.abs(a.name.length - typed.length) - Math.abs(b.name.length - typed.length))
 		.toSorted((a, b) => Number(b.namespace === currentNamespace) - Number(a.namespace === currentNamespace));
-	return [...new Set(matches.map(({namespace, name}) => (namespace === null ? name : `${namespace}/${name}`)))].slice(
-		0,
-		maxSuggestedReleases,
-	);
+	const addresses = matches.map(({namespace, name}) => (namespace === null ? name : `${namespace}/${name}`));
+	return [...new Set(addresses)].slice(0, maxSuggestedReleases);
 };
 
 const listLatestByNamespaceAndDriver = (objects: readonly StoredObject[]): readonly SameNameRelease[] =>
@@ -269,13 +259,10 @@ export async function* findSameNameReleases(
 	release: ReleaseReference,
 	signal: AbortSignal,
 ): AsyncGenerator<TaskUpdate<never>, MaybeKnown<readonly SameNameRelease[]>, void> {
+	const verb = 'list secrets in all namespaces';
 	const listed = yield* forwardProgress(store.list({namespace: null, name: release.name}, signal));
 	if (!listed.ok) {
-		return {
-			known: false,
-			why: listed.problem.code === 'forbidden' ? 'forbidden' : 'failed',
-			verb: 'list secrets in all namespaces',
-		};
+		return {known: false, why: listed.problem.code === 'forbidden' ? 'forbidden' : 'failed', verb};
 	}
 
 	const {objects, narrowedTo, readErrors} = listed.value;
@@ -287,6 +274,6 @@ export async function* findSameNameReleases(
 		),
 	);
 	return found.length === 0 && (narrowedTo !== null || readErrors.length > 0)
-		? {known: false, why: 'forbidden', verb: 'list secrets in all namespaces'}
+		? {known: false, why: 'forbidden', verb}
 		: toKnown(found);
 }

@@ -10,11 +10,10 @@ import type {HelmLog} from '../audit/types.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
 import {isPending} from '../release/history/status.ts';
 import type {History, ReleaseRecord, ReleaseReference} from '../release/history/types.ts';
-import {decodeRecord} from '../release/record/decode-record.ts';
 import {drainSteps} from '../shared/progress.ts';
 import {ok, type Result} from '../shared/result.ts';
 import {parseBackup, type Backup} from './backups.ts';
-import {loadHistoryOrEmpty} from './load-history.ts';
+import {decodeAndLearn, loadHistoryOrEmpty} from './load-history.ts';
 import type {Session} from './types.ts';
 
 export const describeCurrentReleaseState = (history: History): readonly string[] => {
@@ -36,17 +35,10 @@ export const describeCurrentReleaseState = (history: History): readonly string[]
 
 /** Decodes the release records in a backup and registers their secrets with the redactor. */
 export const decodeBackupRecords = (
-	{redactor, maxDecodedBytes}: Pick<Session, 'redactor' | 'maxDecodedBytes'>,
+	session: Pick<Session, 'redactor' | 'maxDecodedBytes'>,
 	{records}: Backup,
 ): readonly ReleaseRecord[] =>
-	records.map(record => {
-		const decoded = decodeRecord(record, {maxBytes: maxDecodedBytes});
-		if (decoded.release !== null) {
-			redactor.learnRelease(decoded.release);
-		}
-
-		return {object: record.object, decoded};
-	});
+	records.map(record => ({object: record.object, decoded: decodeAndLearn(session, record)}));
 
 type ReleaseName = Pick<ReleaseReference, 'namespace' | 'name'>;
 
@@ -106,13 +98,8 @@ const recoverLostRun = async (
 	const replaced = log.value.file === null ? undefined : await files.replaceHelmLog?.(log.value.file, output);
 	const file = replaced?.ok ? replaced.value : log.value.file;
 	const outcome = inferOutcomeFromHelmLog(auditEntry, {file, output});
-	const history = await drainSteps(
-		loadHistoryOrEmpty(
-			session,
-			{...release, revision: null, driver: session.driver ?? 'secret'},
-			new AbortController().signal,
-		),
-	);
+	const reference = {...release, revision: null, driver: session.driver ?? 'secret'};
+	const history = await drainSteps(loadHistoryOrEmpty(session, reference, new AbortController().signal));
 	const details = [
 		`helm-triage exited during the ${auditEntry.action}. A later command recorded this outcome.`,
 		...outcome.reason.split('\n'),

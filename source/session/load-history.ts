@@ -1,8 +1,9 @@
 import type {Release} from '../helm/types.ts';
-import {getRecordCacheKey, type StoredObject} from '../kubernetes/object-metadata.ts';
+import {getRecordCacheKey, type StoredObject, type StoredRecord} from '../kubernetes/object-metadata.ts';
 import {buildHistory} from '../release/history/build.ts';
 import type {History, ReleaseRecord, ReleaseReference, Revision} from '../release/history/types.ts';
 import {decodeRecord} from '../release/record/decode-record.ts';
+import type {DecodedRecord} from '../release/record/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
 import {joinWithAnd} from '../shared/format.ts';
 import {forwardProgress, type AsyncTask, type ProgressStep, type TaskUpdate} from '../shared/progress.ts';
@@ -52,10 +53,8 @@ export const failUnreadableRevision = (
 
 	return fail(
 		'record-fault',
-		decodeError === null
-			? `Cannot decode the release record of ${recordLabel}: the Helm 2 format is not supported.`
-			: `Cannot decode the release record of ${recordLabel}: ${decodeError.message}`,
-		decodeError === null ? null : decodeError.hint,
+		`Cannot decode the release record of ${recordLabel}: ${decodeError?.message ?? 'the Helm 2 format is not supported.'}`,
+		decodeError?.hint,
 	);
 };
 
@@ -85,6 +84,19 @@ export const withCachedPayload = ({cache}: Pick<Session, 'cache'>, object: Store
 	decoded: (cache.size === 0 ? null : cache.get(getRecordCacheKey(object))) ?? null,
 });
 
+/** Registers the secrets of a record with the redactor before anything can cache or print it. */
+export function decodeAndLearn(
+	{redactor, maxDecodedBytes}: Pick<Session, 'redactor' | 'maxDecodedBytes'>,
+	record: StoredRecord,
+): DecodedRecord {
+	const decoded = decodeRecord(record, {maxBytes: maxDecodedBytes});
+	if (decoded.release !== null) {
+		redactor.learnRelease(decoded.release);
+	}
+
+	return decoded;
+}
+
 const fetchAndDecodeRecord = async (
 	{store, cache, redactor, maxDecodedBytes}: RecordReadSession,
 	object: StoredObject,
@@ -100,12 +112,7 @@ const fetchAndDecodeRecord = async (
 		return ok({object: read.value.object, decoded: cached});
 	}
 
-	const decoded = decodeRecord(read.value, {maxBytes: maxDecodedBytes});
-	// Register secrets with the redactor before the record is cached or returned.
-	if (decoded.release !== null) {
-		redactor.learnRelease(decoded.release);
-	}
-
+	const decoded = decodeAndLearn({redactor, maxDecodedBytes}, read.value);
 	cache.set(getRecordCacheKey(read.value.object), decoded);
 	return ok({object: read.value.object, decoded});
 };

@@ -1,14 +1,8 @@
 import type {Release} from '../helm/types.ts';
-import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
+import {getApiGroup, isSameKindVersion, type KindVersion, type ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from '../kubernetes/types.ts';
 import {listManifestKinds, type ManifestObject} from '../manifest/objects.ts';
-import {
-	findReplacementApi,
-	formatKindVersionKey,
-	type KindVersion,
-	type RemovedApi,
-	type StoredApis,
-} from '../manifest/removed-apis.ts';
+import {findReplacementApi, formatKindVersionKey, type RemovedApi, type StoredApis} from '../manifest/removed-apis.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
 import {
 	getDeployedRevision,
@@ -18,6 +12,7 @@ import {
 } from '../release/history/revisions.ts';
 import {recommendRevision} from '../release/history/rollback-target.ts';
 import type {History, Revision} from '../release/history/types.ts';
+import {uniqueBy} from '../shared/compact.ts';
 import {notRequested, toKnown, toUnknown, type MaybeKnown} from '../shared/result.ts';
 import {readStoredManifest} from './stored-objects.ts';
 import type {CachedSession} from './types.ts';
@@ -60,12 +55,8 @@ export const readLatestManifestResources = async (
 		return [];
 	}
 
-	const {objects} = await readStoredManifest(
-		session,
-		newest.release,
-		{namespace: getTargetNamespace(history.release) ?? session.location.namespace, served},
-		signal,
-	);
+	const namespace = getTargetNamespace(history.release) ?? session.location.namespace;
+	const {objects} = await readStoredManifest(session, newest.release, {namespace, served}, signal);
 	return objects;
 };
 
@@ -94,19 +85,12 @@ const readRevisionKinds = async (
 			}),
 		),
 	);
-	const stored: RevisionKinds[] = [];
-	for (const {revision, record} of getRevisionsVisibleToHelm(history)) {
-		const release = record.decoded?.release ?? null;
-		if (revision === null || release === null) {
-			continue;
-		}
-
-		const objects = resourcesByRevision.get(revision) ?? [];
-		const kinds = resourcesByRevision.has(revision) ? objects : listManifestKinds(release);
-		stored.push({revision, kinds, objects});
-	}
-
-	return stored;
+	return getRevisionsVisibleToHelm(history)
+		.flatMap(found => toCandidateRevision(found))
+		.map(({revision, release}) => {
+			const objects = resourcesByRevision.get(revision);
+			return {revision, kinds: objects ?? listManifestKinds(release), objects: objects ?? []};
+		});
 };
 
 /** Counts the resources that exist under the replacement API version. Returns null if any could not be read. */
@@ -143,34 +127,23 @@ export const readRemovedApis = async (
 	const {kinds: served, unavailableGroups: unanswered} = discovery.value;
 	const unavailableGroups = new Set(unanswered.map(apiVersion => getApiGroup(apiVersion)));
 	const stored = await readRevisionKinds(session, history, served, signal);
-	const unservedKinds = new Map(
-		stored.flatMap(({kinds}) =>
-			kinds
-				.filter(kind => !served.some(entry => entry.kind === kind.kind && entry.apiVersion === kind.apiVersion))
-				.map(({apiVersion, kind}) => [`${apiVersion} ${kind}`, {apiVersion, kind}] as const),
-		),
+	const unservedKinds = uniqueBy(
+		stored.flatMap(({kinds}) => kinds),
+		formatKindVersionKey,
 	)
-		.values()
-		.toArray();
+		.filter(kind => !served.some(entry => isSameKindVersion(entry, kind)))
+		.map(({apiVersion, kind}) => ({apiVersion, kind}));
 	const removedApis = await Promise.all(
 		unservedKinds
 			.filter(({apiVersion}) => !unavailableGroups.has(getApiGroup(apiVersion)))
 			.map(async (kind): Promise<RemovedApi> => {
 				const successor = findReplacementApi(kind, served);
-				const objects = new Map(
-					stored
-						.flatMap(entry => entry.objects)
-						.filter(object => formatKindVersionKey(object) === formatKindVersionKey(kind))
-						.map(object => [object.address, object]),
-				)
-					.values()
-					.toArray();
+				const users = stored.flatMap(entry => entry.objects).filter(object => isSameKindVersion(object, kind));
+				const objects = uniqueBy(users, ({address}) => address);
 				return {
 					...kind,
 					revisions: stored
-						.filter(({kinds}) =>
-							kinds.some(candidate => formatKindVersionKey(candidate) === formatKindVersionKey(kind)),
-						)
+						.filter(({kinds}) => kinds.some(candidate => isSameKindVersion(candidate, kind)))
 						.map(({revision}) => revision),
 					objects: objects.map(({address}) => address),
 					successor,
@@ -181,14 +154,8 @@ export const readRemovedApis = async (
 				};
 			}),
 	);
-	return toKnown({
-		gone: removedApis,
-		unavailableGroups: [
-			...new Set(
-				unservedKinds
-					.map(({apiVersion}) => apiVersion)
-					.filter(apiVersion => unavailableGroups.has(getApiGroup(apiVersion))),
-			),
-		],
-	});
+	const unchecked = unservedKinds
+		.map(({apiVersion}) => apiVersion)
+		.filter(apiVersion => unavailableGroups.has(getApiGroup(apiVersion)));
+	return toKnown({gone: removedApis, unavailableGroups: [...new Set(unchecked)]});
 };

@@ -7,7 +7,7 @@ import type {History, ReleaseReference, Revision} from '../release/history/types
 import {readChartCrds} from '../release/record/chart-files.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import type {DecodeError} from '../release/record/types.ts';
-import {isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
+import {asMapping, isList, isMapping, parseJson, type JsonValue} from '../shared/json.ts';
 import {printYaml} from '../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask, type TaskUpdate} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
@@ -177,28 +177,20 @@ function extractReleasePart(
 	{part, all, reveal}: Pick<ShowInput, 'part' | 'all' | 'reveal'>,
 	{redactor}: Pick<Session, 'redactor'>,
 ): JsonValue {
-	function redactYaml(text: string): string {
-		return reveal ? text : redactor.yaml(text);
-	}
-
-	function redactJson(value: JsonValue, ...path: string[]): JsonValue {
-		return reveal ? value : redactor.json(value, path);
-	}
-
+	const redactors: RecordRedactors = {
+		yaml: text => (reveal ? text : redactor.yaml(text)),
+		json: (value, ...path) => (reveal ? value : redactor.json(value, path)),
+		whole: text => (reveal ? text : redactor.fingerprint(text)),
+	};
+	const {yaml, json} = redactors;
 	const readers: Record<ReleasePart, () => JsonValue> = {
-		values: () =>
-			all ? redactJson(computeReleaseValues(release), 'values') : redactJson(release.config, 'config'),
-		manifest: () => redactYaml(release.manifest),
-		crds: () => redactYaml(readChartCrds(release)),
-		hooks: () => release.hooks.map(hook => ({...hook, manifest: redactYaml(hook.manifest)})),
+		values: () => (all ? json(computeReleaseValues(release), 'values') : json(release.config, 'config')),
+		manifest: () => yaml(release.manifest),
+		crds: () => yaml(readChartCrds(release)),
+		hooks: () => release.hooks.map(hook => ({...hook, manifest: yaml(hook.manifest)})),
 		notes: () => release.notes,
 		metadata: () => buildReleaseMetadata(release, revision),
-		record: () =>
-			buildRedactedRecord(release, {
-				yaml: redactYaml,
-				json: redactJson,
-				whole: text => (reveal ? text : redactor.fingerprint(text)),
-			}),
+		record: () => buildRedactedRecord(release, redactors),
 	};
 	return readers[part]();
 }
@@ -237,12 +229,21 @@ type RecordRedactors = {
 
 type JsonTransform = (value: JsonValue) => JsonValue;
 
-function transformField(value: JsonValue, key: string, transform: JsonTransform): JsonValue {
-	return isMapping(value) && value[key] !== undefined ? {...value, [key]: transform(value[key])} : value;
-}
+/** Transforms the fields that exist, in the order of `transforms`. */
+const transformFields =
+	(transforms: Readonly<Record<string, JsonTransform>>): JsonTransform =>
+	value => {
+		const fields = asMapping(value);
+		const changed = Object.entries(transforms).flatMap(([key, transform]) =>
+			fields[key] === undefined ? [] : [[key, transform(fields[key])] as const],
+		);
+		return isMapping(value) ? {...value, ...Object.fromEntries(changed)} : value;
+	};
 
-const transformStringField = (value: JsonValue, key: string, transform: (text: string) => string): JsonValue =>
-	transformField(value, key, text => (typeof text === 'string' ? transform(text) : text));
+const transformText =
+	(transform: (text: string) => string): JsonTransform =>
+	value =>
+		typeof value === 'string' ? transform(value) : value;
 
 const transformItems =
 	(transform: JsonTransform): JsonTransform =>
@@ -253,43 +254,18 @@ const transformItems =
  * Returns the complete release JSON with values, manifests and hooks redacted. Chart templates and files are replaced
  * by fingerprints, because secret patterns cannot match base64 content.
  */
-function buildRedactedRecord(
-	release: Release,
-	{yaml: redactYaml, json: redactJson, whole: redactAll}: RecordRedactors,
-): JsonValue {
-	const record = parseJson(release.json);
-	if (!isMapping(record)) {
-		return record;
-	}
-
-	const redactFiles = transformItems(file => transformStringField(file, 'data', text => redactAll(text)));
-
-	function redactChart(value: JsonValue): JsonValue {
-		const withRedactedValues = transformField(value, 'values', values => redactJson(values, 'values'));
-		return transformField(transformField(withRedactedValues, 'templates', redactFiles), 'files', redactFiles);
-	}
-
-	const redacted = transformField(
-		transformField(record, 'config', config => redactJson(config, 'config')),
-		'chart',
-		redactChart,
-	);
-	return transformStringField(
-		transformField(
-			redacted,
-			'hooks',
-			transformItems(hook => transformStringField(hook, 'manifest', redactYaml)),
-		),
-		'manifest',
-		redactYaml,
-	);
+function buildRedactedRecord(release: Release, {yaml, json, whole}: RecordRedactors): JsonValue {
+	const files = transformItems(transformFields({data: transformText(whole)}));
+	const manifest = transformText(yaml);
+	return transformFields({
+		config: config => json(config, 'config'),
+		chart: transformFields({values: values => json(values, 'values'), templates: files, files}),
+		hooks: transformItems(transformFields({manifest})),
+		manifest,
+	})(parseJson(release.json));
 }
 
-export type RecoverValuesInput = {
-	readonly namespace: string | null;
-	readonly name: string;
-	/** Null selects the latest revision. */
-	readonly revision: number | null;
+export type RecoverValuesInput = Pick<ShowInput, 'namespace' | 'name' | 'revision'> & {
 	readonly file: string;
 	readonly overwrite: boolean;
 	/** The username for the journal. Null falls back to the operating system user. */
@@ -317,13 +293,8 @@ export async function* recoverValues(
 	{namespace, name, revision, file, overwrite, person: user}: RecoverValuesInput,
 	signal: AbortSignal,
 ): AsyncTask<RecoveredValues> {
-	const valuesPart = yield* forwardProgress(
-		readReleasePart(
-			session,
-			{namespace, name, revision, part: 'values', all: false, reveal: true, contents: false},
-			signal,
-		),
-	);
+	const input = {namespace, name, revision, part: 'values', all: false, reveal: true, contents: false} as const;
+	const valuesPart = yield* forwardProgress(readReleasePart(session, input, signal));
 	if (!valuesPart.ok) {
 		return valuesPart;
 	}

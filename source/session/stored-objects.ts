@@ -1,4 +1,5 @@
 import type {Release} from '../helm/types.ts';
+import type {KindVersion} from '../kubernetes/resource-name.ts';
 import {listKnownKinds, type KindScope} from '../manifest/address.ts';
 import {
 	listManifestKinds,
@@ -7,9 +8,11 @@ import {
 	scanManifestKinds,
 	type ManifestObject,
 } from '../manifest/objects.ts';
+import {formatKindVersionKey} from '../manifest/removed-apis.ts';
 import type {ManifestDocument} from '../manifest/types.ts';
 import {getRevisionsVisibleToHelm} from '../release/history/revisions.ts';
 import type {History} from '../release/history/types.ts';
+import {uniqueBy} from '../shared/compact.ts';
 import type {CachedSession} from './types.ts';
 
 /** A revision's resources and hooks. `invalid` lists the documents that could not be parsed. */
@@ -18,8 +21,6 @@ type StoredManifest = {
 	readonly invalid: readonly ManifestDocument[];
 	readonly hooks: readonly ManifestObject[];
 };
-
-export type ApiVersionKind = {readonly apiVersion: string; readonly kind: string};
 
 /** `served` lists the kinds from API discovery, or is null if discovery is unavailable. */
 export type ManifestScope = {readonly namespace: string; readonly served: readonly KindScope[] | null};
@@ -45,22 +46,18 @@ export const readStoredManifest = async (
  *
  * Fully parsing a long history takes seconds, so only the `apiVersion` and `kind` lines are read.
  */
-export const listKindsInHistory = async (history: History): Promise<readonly ApiVersionKind[]> => {
-	const kinds = new Map<string, ApiVersionKind>();
+export const listKindsInHistory = async (history: History): Promise<readonly KindVersion[]> => {
 	const releases = getRevisionsVisibleToHelm(history)
 		.map(({record}) => record.decoded?.release ?? null)
 		.filter(release => release !== null);
 	const scannedHooks = new Set<string>();
-	for (const release of releases) {
-		const hookKinds = release.hooks.flatMap(({manifest}) => {
+	const kinds = releases.flatMap(release => [
+		...listManifestKinds(release),
+		...release.hooks.flatMap(({manifest}) => {
 			const isScanned = scannedHooks.has(manifest);
 			scannedHooks.add(manifest);
 			return isScanned ? [] : scanManifestKinds(manifest);
-		});
-		for (const kind of [...listManifestKinds(release), ...hookKinds]) {
-			kinds.set(`${kind.apiVersion} ${kind.kind}`, kind);
-		}
-	}
-
-	return kinds.values().toArray();
+		}),
+	]);
+	return uniqueBy(kinds, formatKindVersionKey);
 };

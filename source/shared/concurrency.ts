@@ -75,3 +75,18 @@ export async function* mapConcurrently<In, Out>(
 
 	return results;
 }
+
+/** Stops waiting for work that cannot be canceled, and returns `aborted` instead. */
+export async function raceWithAbort<T>(work: Promise<T>, signal: AbortSignal, aborted: T): Promise<T> {
+	const {promise, resolve} = Promise.withResolvers<T>();
+	const onAbort = (): void => {
+		resolve(aborted);
+	};
+
+	signal.addEventListener('abort', onAbort);
+	try {
+		return signal.aborted ? aborted : await Promise.race([work, promise]);
+	} finally {
+		signal.removeEventListener('abort', onAbort);
+	}
+}

@@ -4,13 +4,15 @@ import path from 'node:path';
 import {describeFileError} from './files.ts';
 import {fail, ok, type Result} from './result.ts';
 
+export type Environment = Readonly<Record<string, string | undefined>>;
+
 /**
  * Returns `$VARIABLE/helm-triage`, or the fallback under the home directory.
  * Relative values are ignored, as the XDG Base Directory Specification requires, so the result never depends on the
  * working directory.
  */
 export const getXdgDirectory = (
-	environment: Readonly<Record<string, string | undefined>>,
+	environment: Environment,
 	variable: string,
 	...fallbackSegments: readonly string[]
 ): string => {
@@ -22,8 +24,6 @@ export const getXdgDirectory = (
 			: path.join(home !== undefined && path.isAbsolute(home) ? home : os.homedir(), ...fallbackSegments);
 	return path.join(base, 'helm-triage');
 };
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * The journal and backups are stored in `$XDG_STATE_HOME/helm-triage`, which defaults to `~/.local/state/helm-triage`.

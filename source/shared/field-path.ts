@@ -103,11 +103,7 @@ const findIndexByMergeKeys = (list: readonly JsonValue[], keys: MergeKeys): numb
  *
  * These correspond to `f:`, `i:`, `k:` and `v:` in `managedFields` (`fieldpath` in sigs.k8s.io/structured-merge-diff).
  */
-export type FieldPathSegment =
-	| string
-	| number
-	| {readonly keys: ReadonlyArray<readonly [name: string, value: JsonValue]>}
-	| {readonly value: JsonValue};
+export type FieldPathSegment = string | number | {readonly keys: MergeKeys} | {readonly value: JsonValue};
 
 /** The path from a resource's root to a field. Keys may contain dots. */
 export type FieldPath = readonly FieldPathSegment[];

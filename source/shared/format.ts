@@ -76,15 +76,8 @@ export const takeLastLinesByBytes = (lines: readonly string[], maxBytes: number)
  * Formats an integer as `1,048,576` in every locale. Avoids `Intl`, whose first use adds about half of Node's startup
  * time.
  */
-export const formatInteger = (value: number): SafeText => {
-	const digits = String(Math.abs(Math.round(value)));
-	const groups: string[] = [];
-	for (let end = digits.length; end > 0; end -= 3) {
-		groups.unshift(digits.slice(Math.max(0, end - 3), end));
-	}
-
-	return `${value <= -0.5 ? '-' : ''}${groups.join(',')}` as SafeText;
-};
+export const formatInteger = (value: number): SafeText =>
+	String(Math.round(value)).replaceAll(/\B(?=(?:\d{3})+$)/gu, ',') as SafeText;
 
 const byteUnits = ['KiB', 'MiB', 'GiB', 'TiB'] as const;
 

@@ -1,4 +1,5 @@
-import {isJsonEqual, isList, isMapping, type JsonValue, type Mapping} from './json.ts';
+import {lookupSegment, type FieldLookup} from './field-path.ts';
+import {isJsonEqual, isList, isMapping, omitKeys, type JsonValue, type Mapping} from './json.ts';
 
 /** The subset of JSON Patch (RFC 6902) that this tool sends. Paths are JSON Pointers (RFC 6901). */
 export type JsonPatchOperation =
@@ -23,18 +24,12 @@ export const splitJsonPointer = (pointer: string): readonly string[] =>
 const parseListIndex = (list: readonly JsonValue[], key: string): number =>
 	/^(?:0|[1-9]\d*)$/u.test(key) && Number(key) < list.length ? Number(key) : -1;
 
-const getChildValue = (value: JsonValue, key: string): {readonly value: JsonValue} | null => {
-	if (isList(value)) {
-		const item = value[parseListIndex(value, key)];
-		return item === undefined ? null : {value: item};
-	}
-
-	return isMapping(value) && Object.hasOwn(value, key) ? {value: value[key]!} : null;
-};
+const getChildValue = (value: JsonValue, key: string): FieldLookup =>
+	lookupSegment(value, isList(value) ? parseListIndex(value, key) : key);
 
 /** Returns null if the path does not exist. The value is wrapped because it can itself be null. */
-export const resolveJsonPointer = (root: JsonValue, pointer: string): {readonly value: JsonValue} | null => {
-	let found: {readonly value: JsonValue} | null = {value: root};
+export const resolveJsonPointer = (root: JsonValue, pointer: string): FieldLookup => {
+	let found: FieldLookup = {value: root};
 	for (const key of splitJsonPointer(pointer)) {
 		found = found === null ? null : getChildValue(found.value, key);
 	}
@@ -53,19 +48,11 @@ const applyListEdit = (list: readonly JsonValue[], key: string, edit: JsonPatchE
 };
 
 const applyMappingEdit = (mapping: Mapping, key: string, edit: JsonPatchEdit): JsonValue | undefined => {
-	const exists = Object.hasOwn(mapping, key);
-	if (!exists && edit.op !== 'add') {
+	if (!Object.hasOwn(mapping, key) && edit.op !== 'add') {
 		return undefined;
 	}
 
-	const entries = Object.entries(mapping);
-	return edit.op === 'remove'
-		? Object.fromEntries(entries.filter(([name]) => name !== key))
-		: Object.fromEntries(
-				exists
-					? entries.map(([name, old]) => [name, name === key ? edit.value : old])
-					: [...entries, [key, edit.value]],
-			);
+	return edit.op === 'remove' ? omitKeys(mapping, [key]) : {...mapping, [key]: edit.value};
 };
 
 /** Returns an edited copy, or undefined if the path does not exist. */
@@ -107,9 +94,7 @@ export const applyJsonPatch = (document: JsonValue, patch: JsonPatch): JsonPatch
 			continue;
 		}
 
-		const edit: JsonPatchEdit =
-			operation.op === 'remove' ? {op: 'remove'} : {op: operation.op, value: operation.value};
-		const changed = applyEditAtPath(value, splitJsonPointer(operation.path), edit);
+		const changed = applyEditAtPath(value, splitJsonPointer(operation.path), operation);
 		if (changed === undefined) {
 			return {ok: false, failed: operation};
 		}

@@ -23,11 +23,7 @@ export const getObjectField = (value: unknown, key: string): ApiObject => {
  */
 export const getStringField = (value: unknown, key: string): string | null => {
 	const field = getOwnField(value, key);
-	return typeof field === 'string'
-		? field
-		: typeof field === 'number' || typeof field === 'boolean'
-			? String(field)
-			: null;
+	return typeof field === 'string' || typeof field === 'number' || typeof field === 'boolean' ? String(field) : null;
 };
 
 export const getNonEmptyStringField = (value: unknown, key: string): string | null =>
@@ -77,6 +73,9 @@ export const asNonEmptyString = (value: unknown): string | null =>
 	typeof value === 'string' && value !== '' ? value : null;
 
 export const getChildMapping = (value: JsonValue, key: string): Mapping => asMapping(getOwnField(value, key));
+
+export const omitKeys = <T>(mapping: Readonly<Record<string, T>>, keys: readonly string[]): Record<string, T> =>
+	Object.fromEntries(Object.entries(mapping).filter(([key]) => !keys.includes(key)));
 
 export const isEmptyMapping = (value: JsonValue | undefined): boolean =>
 	isMapping(value) && Object.keys(value).length === 0;

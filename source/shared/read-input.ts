@@ -1,6 +1,7 @@
 import {Buffer, isUtf8} from 'node:buffer';
 import {open, stat} from 'node:fs/promises';
 import process from 'node:process';
+import {raceWithAbort} from './concurrency.ts';
 import {describeFileError, getFileErrorCode} from './files.ts';
 import {fail, ok, type Result} from './result.ts';
 
@@ -41,31 +42,6 @@ const collectChunks = async (
 	}
 
 	return ok(Buffer.concat(parts));
-};
-
-/**
- * Stops waiting when the signal aborts. Opening or reading a pipe without a writer cannot be canceled any other way.
- */
-const raceWithAbort = async (
-	pendingRead: Promise<Result<Uint8Array>>,
-	name: string,
-	signal: AbortSignal,
-): Promise<Result<Uint8Array>> => {
-	if (signal.aborted) {
-		return failReadInterrupted(name);
-	}
-
-	const {promise, resolve} = Promise.withResolvers<Result<Uint8Array>>();
-	const onAbort = (): void => {
-		resolve(failReadInterrupted(name));
-	};
-
-	signal.addEventListener('abort', onAbort);
-	try {
-		return await Promise.race([pendingRead, promise]);
-	} finally {
-		signal.removeEventListener('abort', onAbort);
-	}
 };
 
 const readInputFile = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> => {
@@ -120,12 +96,12 @@ const readStandardInput = async (limit: number, signal: AbortSignal): Promise<Re
 /**
  * Reads a file, or standard input for `-`, up to `limit` bytes.
  * Errors: `usage` (a directory), `not-found`, `input-unreadable` (permissions, I/O error or over the limit),
- * `interrupted`.
+ * `interrupted`. Opening or reading a pipe without a writer cannot be canceled, so it is abandoned.
  */
 export const readInput = async (path: string, limit: number, signal: AbortSignal): Promise<Result<Uint8Array>> =>
 	path === '-'
-		? raceWithAbort(readStandardInput(limit, signal), 'standard input', signal)
-		: raceWithAbort(readInputFile(path, limit, signal), path, signal);
+		? raceWithAbort(readStandardInput(limit, signal), signal, failReadInterrupted('standard input'))
+		: raceWithAbort(readInputFile(path, limit, signal), signal, failReadInterrupted(path));
 
 /** Tabs, line breaks, form feeds and ESC occur in text files; other control characters do not. */
 const isBinaryControlByte = (byte: number): boolean => byte < 0x20 && (byte < 0x09 || byte > 0x0d) && byte !== 0x1b;

@@ -71,14 +71,11 @@ export const escapeControlCharacters = (json: string): string =>
 	needsSanitizingPattern.test(json)
 		? json.replaceAll(
 				/(?!\u{200D}|[\u{FE00}-\u{FE0F}])[\u{7F}-\u{9F}\p{Default_Ignorable_Code_Point}\p{Format}\p{Line_Separator}\p{Paragraph_Separator}]/gu,
-				character => {
-					const codePoint = character.codePointAt(0) ?? 0;
-					const astralOffset = codePoint - 0x1_00_00;
-					return astralOffset < 0
-						? escapeCodeUnit(codePoint)
-						: escapeCodeUnit(0xd8_00 + Math.floor(astralOffset / 0x4_00)) +
-								escapeCodeUnit(0xdc_00 + (astralOffset % 0x4_00));
-				},
+				character =>
+					character
+						.split('')
+						.map(unit => escapeCodeUnit(unit.codePointAt(0)!))
+						.join(''),
 			)
 		: json;
 

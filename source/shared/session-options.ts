@@ -1,3 +1,5 @@
+import type {Environment} from './directories.ts';
+
 /** The command-line options from which a session is created. */
 export type SessionOptions = {
 	/** Whether to use the bundled in-memory demo cluster. */
@@ -30,5 +32,5 @@ export type SessionOptions = {
 	readonly watchFor: number | null;
 	readonly clientDead: string | null;
 	readonly maxDecodedBytes: number;
-	readonly environment: Readonly<Record<string, string | undefined>>;
+	readonly environment: Environment;
 };

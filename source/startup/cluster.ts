@@ -11,6 +11,7 @@ import {createKubernetesObjectWriter} from '../kubernetes/object-writer.ts';
 import {createListWatcher} from '../kubernetes/watch.ts';
 import {createKubernetesReleaseStore} from '../release/storage/reader.ts';
 import {createKubernetesReleaseWriter} from '../release/storage/writer.ts';
+import {getHelmOutputDirectory} from '../shared/directories.ts';
 import {ok, type Result} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import type {Backend, LocalServices} from './local.ts';
@@ -100,14 +101,13 @@ export const createClusterBackend = async (
 		requestTimeout,
 		environment,
 		onExchange:
-			trace === null
-				? null
-				: ({method, url, status, ms, bytes}) => {
-						trace(
-							`${method} ${url}`,
-							status === null ? `no response after ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`,
-						);
-					},
+			trace &&
+			(({method, url, status, ms, bytes}) => {
+				trace(
+					`${method} ${url}`,
+					status === null ? `no response after ${ms} ms` : `${status} in ${ms} ms, ${bytes} bytes`,
+				);
+			}),
 		sleep: null,
 	});
 	if (!connection.ok) {
@@ -141,10 +141,7 @@ export const createClusterBackend = async (
 		terminal,
 		watcher: createListWatcher(connection.value),
 		helm: createLazyHelmRunner(async () => {
-			const [{createHelmRunner}, {getHelmOutputDirectory}] = await Promise.all([
-				import('../helm/runner.ts'),
-				import('../shared/directories.ts'),
-			]);
+			const {createHelmRunner} = await import('../helm/runner.ts');
 			return createHelmRunner({
 				helm: options.helm,
 				environment,

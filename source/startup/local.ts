@@ -14,6 +14,7 @@ import {
 	getHelmOutputDirectory,
 	getStateDirectory,
 	getXdgDirectory,
+	type Environment,
 } from '../shared/directories.ts';
 import {saveFile} from '../shared/files.ts';
 import {readInput} from '../shared/read-input.ts';
@@ -21,14 +22,14 @@ import {ok} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 
 /** Returns `$XDG_CONFIG_HOME/helm-triage/config.yaml`, which defaults to `~/.config/helm-triage/config.yaml`. */
-const getDefaultConfigPath = (environment: Readonly<Record<string, string | undefined>>): string =>
+const getDefaultConfigPath = (environment: Environment): string =>
 	path.join(getXdgDirectory(environment, 'XDG_CONFIG_HOME', '.config'), 'config.yaml');
 
 /**
  * Stores the journal and backups in the state directory (from `XDG_STATE_HOME` or `HOME`), which is created on first
  * write.
  */
-export const createFileSystem = (environment: Readonly<Record<string, string | undefined>>): FileSystem => {
+export const createFileSystem = (environment: Environment): FileSystem => {
 	const stateDirectory = getStateDirectory(environment);
 	return {
 		journal: async entry => appendJournal(stateDirectory, entry),

@@ -4,14 +4,12 @@ import {filterDriver} from '../offline/files/storage.ts';
 import {createMemoryBackend} from '../offline/memory/backend.ts';
 import {createRecordedCluster} from '../offline/memory/cluster.ts';
 import {findDemoFolder} from '../offline/scenario.ts';
+import {maxInputBytes} from '../release/input/parse-input.ts';
 import type {ReleaseStore} from '../release/storage/types.ts';
 import type {Session} from '../session/types.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 import type {Backend, LocalServices} from './local.ts';
-
-/** Large enough for a dump of all release records in a cluster. */
-const maxFileBytes = 256 * 1024 * 1024;
 
 /**
  * Without `--driver`, both Secrets and ConfigMaps are read. `HELM_DRIVER` is ignored because it describes a cluster,
@@ -38,7 +36,7 @@ const openInputPath = async (path: string, options: SessionOptions, {files}: Loc
 
 	const opened = await openDirectory(path, {
 		readInput: files.readInput,
-		maxFileBytes,
+		maxFileBytes: maxInputBytes,
 		maxDecodedBytes: options.maxDecodedBytes,
 	});
 	return opened.ok ? ok({...opened.value, driver: driver.value}) : opened;
@@ -57,7 +55,7 @@ const createSnapshotBackend = async (
 	const [{unpackSnapshot}, {replaySnapshot}, bytes] = await Promise.all([
 		import('../report/snapshot/archive.ts'),
 		import('../report/snapshot/replay.ts'),
-		services.files.readInput(path, maxFileBytes, new AbortController().signal),
+		services.files.readInput(path, maxInputBytes, new AbortController().signal),
 	]);
 	const snapshot = bytes.ok ? unpackSnapshot(bytes.value, path) : bytes;
 	if (!snapshot.ok) {

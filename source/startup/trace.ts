@@ -1,6 +1,6 @@
 import {appendFileSync, fchmodSync, openSync} from 'node:fs';
 import type {HelmRunner} from '../helm/types.ts';
-import type {StoredObject} from '../kubernetes/object-metadata.ts';
+import {describeStoredObject} from '../kubernetes/object-metadata.ts';
 import {describeObjectName, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, DryRunApplyResult, ListQuery, ResourceLookup, ResourceWriter} from '../kubernetes/types.ts';
 import {formatResourceAddress} from '../manifest/address.ts';
@@ -9,7 +9,7 @@ import type {Session} from '../session/types.ts';
 import type {Clock} from '../shared/clock.ts';
 import {describeFileError} from '../shared/files.ts';
 import type {JsonValue} from '../shared/json.ts';
-import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import {fail, ok, type Result} from '../shared/result.ts';
 
 /** Appends a request and its result to the trace file. */
 type Trace = (request: string, response: string) => void;
@@ -65,9 +65,6 @@ const traced =
 		return result;
 	};
 
-const describeRecord = ({kind, name, namespace}: StoredObject): string =>
-	`${kind} ${name} in ${namespace ?? 'no namespace'}`;
-
 const describeLiveObject = (live: JsonValue): string => describeObjectName(getLiveObjectName(live));
 
 const summarizeListing = ({objects, narrowedTo, readErrors}: ReleaseRecordListing): string =>
@@ -88,15 +85,15 @@ const traceStore = (store: ReleaseStore, trace: Trace): ReleaseStore => ({
 	read: traced(
 		trace,
 		store.read,
-		([object]) => `read ${describeRecord(object)}`,
+		([object]) => `read ${describeStoredObject(object)}`,
 		({payload}) => (payload === null ? 'no payload' : `${payload.length} characters of payload`),
 	),
 });
 
 const traceWriter = (writer: ReleaseRecordWriter, trace: Trace): ReleaseRecordWriter => ({
-	rewrite: traced(trace, writer.rewrite, ([{object}]) => `update ${describeRecord(object)}`),
-	remove: traced(trace, writer.remove, ([object]) => `delete ${describeRecord(object)}`),
-	restore: traced(trace, writer.restore, ([{object}]) => `create ${describeRecord(object)}`),
+	rewrite: traced(trace, writer.rewrite, ([{object}]) => `update ${describeStoredObject(object)}`),
+	remove: traced(trace, writer.remove, ([object]) => `delete ${describeStoredObject(object)}`),
+	restore: traced(trace, writer.restore, ([{object}]) => `create ${describeStoredObject(object)}`),
 });
 
 const traceObjectWriter = (objects: ResourceWriter, trace: Trace): ResourceWriter => ({
@@ -133,10 +130,8 @@ const summarizeReadResults = (responses: ReadonlyArray<Result<ResourceLookup>>):
 	const counts = Object.entries(
 		Object.groupBy(responses, response => (response.ok ? response.value.found : 'failed')),
 	).map(([status, group]) => `${group.length} ${status}`);
-	const errors = new Map(
-		responses.flatMap(response => (response.ok ? [] : [[response.problem.message, response.problem] as const])),
-	);
-	return [counts.join(', '), ...errors.values().map(({code, message}: AppError) => `${code}: ${message}`)].join('; ');
+	const errors = responses.flatMap(response => (response.ok ? [] : [formatTraceResult(response, String)]));
+	return [counts.join(', '), ...new Set(errors)].join('; ');
 };
 
 const formatListQuery = ({apiVersion, kind, namespace, labelSelector, fieldSelector, limit}: ListQuery): string =>

@@ -5,13 +5,7 @@ import {describe, expect, it} from 'vitest';
 import type {Release} from '../../source/helm/types.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
-import {
-	decodeFile,
-	decodeInput,
-	maxDecodeInputBytes,
-	type DecodedInput,
-	type LocalSession,
-} from '../../source/session/decode-file.ts';
+import {decodeFile, decodeInput, type DecodedInput, type LocalSession} from '../../source/session/decode-file.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
 import {releaseText} from '../cli/records.ts';
 import {encodePayload, limits, releaseJson, secretValue, toBase64} from '../release/record/make.ts';
@@ -321,7 +315,7 @@ describe('decodeFile', () => {
 	it('reads the file with a size limit and reports progress', async () => {
 		const {session, asked} = createInputSession(ok(releaseWithDescription('Upgrade complete')));
 		const {steps, result} = await drain(decodeFile(session, {path: 'api.yaml'}, signal));
-		expect(asked).toEqual([{path: 'api.yaml', limit: maxDecodeInputBytes}]);
+		expect(asked).toEqual([{path: 'api.yaml', limit: maxInputBytes}]);
 		expect(steps.map(step => step.kind === 'progress' && step.what)).toEqual([
 			'reading api.yaml',
 			'decoding api.yaml',

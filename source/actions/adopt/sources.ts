@@ -2,8 +2,8 @@ import {explainLogFile} from '../../explain/collect.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import {listKnownKinds} from '../../manifest/address.ts';
 import {isHook, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
+import {maxInputBytes} from '../../release/input/parse-input.ts';
 import {hasGzipMagic} from '../../release/record/gzip.ts';
-import {maxDecodeInputBytes} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {formatCount, compact} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
@@ -39,7 +39,7 @@ async function* readResourcesFromManifest(
 	signal: AbortSignal,
 ): AsyncTask<AdoptSources> {
 	yield createProgressStep(`reading ${path === '-' ? 'standard input' : path}`);
-	const read = await files.readInput(path, maxDecodeInputBytes, signal);
+	const read = await files.readInput(path, maxInputBytes, signal);
 	if (!read.ok) {
 		return read;
 	}

@@ -6,7 +6,7 @@ import {
 	buildRecordHistory,
 	decodeFile,
 	decodeRecordByName,
-	type DecodedFile,
+	type DecodedInput,
 	type LocalSession,
 } from '../../session/decode-file.ts';
 import {failUnreadableRevision} from '../../session/load-history.ts';
@@ -52,7 +52,7 @@ export const decodeCommand: Command = {
 
 type DecodeArguments = {readonly source: string; readonly part: ReleasePart | null; readonly directory: string | null};
 
-type DecodeSource = DecodedFile & {readonly session: Session | LocalSession};
+type DecodeSource = DecodedInput & {readonly session: Session | LocalSession};
 
 const parseDecodeArguments = (context: CommandContext): DecodeArguments => {
 	const {positionals, flags, options, canAsk: isInteractive} = context;

@@ -4,11 +4,12 @@ import {parseHelmVersion} from '../../helm/binary.ts';
 import {captureHelm, templateChart} from '../../helm/render.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
+import {maxInputBytes} from '../../release/input/parse-input.ts';
 import {buildSequence} from '../../sequence/build.ts';
 import {evaluateSequence} from '../../sequence/evaluate.ts';
 import {countLintErrors, formatMermaid, formatSequence, summarizeSequence} from '../../sequence/format.ts';
 import {lintSeverities, type ChartTree, type SequenceReport} from '../../sequence/types.ts';
-import {maxDecodeInputBytes, type LocalSession} from '../../session/decode-file.ts';
+import type {LocalSession} from '../../session/decode-file.ts';
 import {loadHistory} from '../../session/load-history.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
@@ -66,7 +67,7 @@ const renderChart = async (
 };
 
 const readManifest = async (path: string, {files}: LocalSession, signal: AbortSignal): Promise<LocalManifest> => {
-	const read = unwrap(await files.readInput(path, maxDecodeInputBytes, signal));
+	const read = unwrap(await files.readInput(path, maxInputBytes, signal));
 	return {text: decodeTextFile(read) ?? '', file: path === '-' ? 'stdin' : path, chart: null};
 };
 

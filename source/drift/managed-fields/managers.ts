@@ -2,7 +2,7 @@ import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import type {FieldPath} from '../../shared/field-path.ts';
 import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
 import type {FieldOwner} from '../types.ts';
-import type {ManagedFieldsEntry} from './parse.ts';
+import {ownsFieldOrDescendant, type ManagedFieldsEntry} from './parse.ts';
 
 type FieldManagerIdentity = Pick<FieldOwner, 'manager' | 'operation' | 'subresource'>;
 
@@ -175,11 +175,9 @@ const guessFieldRemover = (
 	path: FieldPath,
 	releaseManager: string | null,
 ): FieldOwner | null => {
-	const ownsWithin = (entry: ManagedFieldsEntry, ancestor: FieldPath): boolean =>
-		entry.owns(ancestor) || entry.ownsBelow(ancestor);
 	for (let length = path.length - 1; length > 0; length--) {
 		const ancestor = path.slice(0, length);
-		const nearbyEntries = entries.filter(entry => ownsWithin(entry, ancestor));
+		const nearbyEntries = entries.filter(entry => ownsFieldOrDescendant(entry, ancestor));
 		if (nearbyEntries.length === 0) {
 			continue;
 		}

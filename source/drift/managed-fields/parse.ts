@@ -11,11 +11,13 @@ import {
 	type MergeKeys,
 } from '../../shared/field-path.ts';
 import {
+	asMapping,
 	getNonEmptyStringField,
 	getStringField,
 	isEmptyMapping,
 	isList,
 	isMapping,
+	parseJson,
 	type JsonValue,
 } from '../../shared/json.ts';
 
@@ -38,14 +40,6 @@ const hasChildFields = ({fields, items}: FieldNode): boolean => fields.size > 0 
 // Deeper than any real API. The limit prevents a stack overflow on crafted input.
 const maxFieldDepth = 200;
 
-const tryParseJson = (text: string): JsonValue | undefined => {
-	try {
-		return JSON.parse(text) as JsonValue;
-	} catch {
-		return undefined;
-	}
-};
-
 const parseFieldsV1Key = (key: string): FieldPathSegment | null => {
 	const rest = key.slice(2);
 	switch (key.slice(0, 2)) {
@@ -54,15 +48,13 @@ const parseFieldsV1Key = (key: string): FieldPathSegment | null => {
 		}
 
 		case 'k:': {
-			const keys = tryParseJson(rest);
-			return keys !== undefined && isMapping(keys) && Object.keys(keys).length > 0
-				? {keys: Object.entries(keys)}
-				: null;
+			const keys = Object.entries(asMapping(parseJson(rest)));
+			return keys.length > 0 ? {keys} : null;
 		}
 
 		case 'v:': {
-			const value = tryParseJson(rest);
-			return value === undefined ? null : {value};
+			const value = parseJson(rest);
+			return value === null && rest !== 'null' ? null : {value};
 		}
 
 		case 'i:': {
@@ -232,3 +224,10 @@ export const readManagedFields = (live: JsonValue): readonly ManagedFieldsEntry[
 		};
 	});
 };
+
+export const ownsFieldOrDescendant = (entry: ManagedFieldsEntry, path: FieldPath): boolean =>
+	entry.owns(path) || entry.ownsBelow(path);
+
+/** Whether a list or map is owned as a whole, with no separately owned children. */
+export const isOwnedAtomically = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
+	entries.some(entry => entry.owns(path)) && !entries.some(entry => entry.ownsBelow(path));

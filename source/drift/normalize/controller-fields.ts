@@ -263,8 +263,7 @@ const tokenVolumeNamePattern = /^kube-api-access-[\da-z]{5}$/u;
 
 const tokenMountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-const getItemName = (item: JsonValue): string =>
-	isMapping(item) && typeof item['name'] === 'string' ? item['name'] : '';
+const getItemName = (item: JsonValue): string => textAt(item, 'name') ?? '';
 
 const isTokenMount = (item: JsonValue): boolean =>
 	isMapping(item) &&

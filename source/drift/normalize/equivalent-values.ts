@@ -1,7 +1,7 @@
 import {Buffer} from 'node:buffer';
 import {isSameQuantity, parseQuantity, roundUpToMilli} from '../../kubernetes/quantity.ts';
 import {decodeBase64} from '../../release/record/base64.ts';
-import type {FieldPathSegment} from '../../shared/field-path.ts';
+import {formatPathScalar, type FieldPathSegment} from '../../shared/field-path.ts';
 import {getChildMapping, isEmptyMapping, isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {findSchemaNode, isEquivalentToOmitted} from '../schema/lookup.ts';
 import type {Normalizer, NormalizerContext} from '../normalizer.ts';
@@ -122,8 +122,6 @@ const roundsTo = (stored: JsonValue, live: JsonValue): boolean => {
 	return amount !== null && roundUpToMilli(amount) === parseQuantity(live);
 };
 
-const formatQuantityValue = (value: JsonValue): string => (typeof value === 'string' ? value : JSON.stringify(value));
-
 /**
  * Ignores equivalent quantities, which the API server canonicalizes (`0.1` to `100m`, `1024Mi` to `1Gi`). Applies only
  * to quantity fields: in a ConfigMap, `1000m` is just a string.
@@ -140,16 +138,16 @@ export const quantityNormalizer: Normalizer = {
 		}
 
 		if (isSameQuantity(before, after)) {
-			return `${formatQuantityValue(before)} and ${formatQuantityValue(after)} are the same quantity`;
+			return `${formatPathScalar(before)} and ${formatPathScalar(after)} are the same quantity`;
 		}
 
 		return schemaNode?.part === 'entry' && roundsTo(before, after)
-			? `the API server rounds ${formatQuantityValue(before)} up to ${formatQuantityValue(after)} (precision is limited to 1m)`
+			? `the API server rounds ${formatPathScalar(before)} up to ${formatPathScalar(after)} (precision is limited to 1m)`
 			: null;
 	},
 };
 
-/** Whether a `stringDataNormalizer` value equals the decoded live `data` value with the same key. */
+/** Whether a `stringData` value equals the decoded live `data` value with the same key. */
 const matchesLiveSecretData = (key: string, {desired, live}: NormalizerContext): boolean => {
 	const [plainValues, data] = [getChildMapping(desired, 'stringData'), getChildMapping(live, 'data')];
 	const text = Object.hasOwn(plainValues, key) ? (plainValues[key] ?? '') : null;
@@ -159,7 +157,7 @@ const matchesLiveSecretData = (key: string, {desired, live}: NormalizerContext):
 };
 
 /**
- * Ignores `stringDataNormalizer` values that match the live `data`. The API server encodes `stringDataNormalizer` into
+ * Ignores `stringData` values that match the live `data`. The API server encodes `stringData` into
  * `data`, overriding keys of the same name, and then discards it (verified on Kubernetes 1.37.2).
  */
 export const stringDataNormalizer: Normalizer = {

@@ -1,6 +1,8 @@
+import {assignedMetadataKeys, overwrittenMetadataKeys} from '../../kubernetes/object-metadata.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {ownsFieldOrDescendant} from '../managed-fields/parse.ts';
 import {isApiDefault} from '../schema/defaults.ts';
 import {findGoType, findSchemaNode, hasSchemaField, isEquivalentToOmitted, isSchemaVersion} from '../schema/lookup.ts';
 import {findOwningManagers, type Normalizer, type NormalizerContext} from '../normalizer.ts';
@@ -212,16 +214,6 @@ export const volumeClaimTemplatesNormalizer: Normalizer = {
 	},
 };
 
-/** Excludes `resourceVersion` and `uid`, because a stale value in the manifest makes the next write fail. */
-const overwrittenMetadataFields: ReadonlySet<string> = new Set([
-	'creationTimestamp',
-	'generation',
-	'managedFields',
-	'selfLink',
-]);
-
-const serverMetadataFields: ReadonlySet<string> = new Set([...overwrittenMetadataFields, 'uid', 'resourceVersion']);
-
 /**
  * Ignores metadata that the API server sets regardless of the manifest. It typically appears in generated manifests
  * (`creationTimestamp: null`) and exported resources.
@@ -233,7 +225,8 @@ export const serverMetadataNormalizer: Normalizer = {
 		const [first, name = ''] = shape;
 		return first === 'metadata' &&
 			shape.length === 2 &&
-			(change === 'added' ? serverMetadataFields : overwrittenMetadataFields).has(name)
+			// A stale `resourceVersion` or `uid` in the manifest makes the next write fail.
+			(change === 'added' ? assignedMetadataKeys : overwrittenMetadataKeys).includes(name)
 			? `the API server sets ${name} itself`
 			: null;
 	},
@@ -257,8 +250,8 @@ export const sessionAffinityNormalizer: Normalizer = {
 /** A custom resource without a status subresource keeps the manifest's status, owned by the manager that applied it. */
 const isStatusOwnedByRelease = ({managers, releaseManager}: NormalizerContext): boolean =>
 	managers.some(
-		({manager, subresource, owns, ownsBelow}) =>
-			manager === releaseManager && subresource === null && (owns(['status']) || ownsBelow(['status'])),
+		entry =>
+			entry.manager === releaseManager && entry.subresource === null && ownsFieldOrDescendant(entry, ['status']),
 	);
 
 /** Controllers own the status. The API server discards any status in a manifest. */

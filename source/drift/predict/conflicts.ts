@@ -18,13 +18,6 @@ export const isApplyingManager = (
 ): boolean =>
 	entry.manager === releaseManager && entry.subresource === null && (entry.operation === 'Apply' || write.migrates);
 
-export const ownsFieldOrDescendant = (entry: ManagedFieldsEntry, path: FieldPath): boolean =>
-	entry.owns(path) || entry.ownsBelow(path);
-
-/** Whether a list or map is owned as a whole, with no separately owned children. */
-export const isOwnedAtomically = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
-	entries.some(entry => entry.owns(path)) && !entries.some(entry => entry.ownsBelow(path));
-
 /** Example: `kubectl edit (kubectl-edit)`. */
 export const formatFieldManager = (entry: ManagedFieldsEntry): string => {
 	const label = describeFieldManager(entry);

@@ -1,64 +1,49 @@
 import {Buffer} from 'node:buffer';
+import {textAt} from '../../kubernetes/fields.ts';
 import {lookupField, type FieldLookup, type FieldPath} from '../../shared/field-path.ts';
-import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asList, asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 
 /**
  * Encodes a Secret's `stringData` into `data` as the API server does, overriding keys of the same name (verified on
  * Kubernetes 1.37.2). Other documents are returned unchanged.
  */
 export const encodeStringData = (document: JsonValue): JsonValue => {
-	if (!isMapping(document) || document['kind'] !== 'Secret') {
+	const {stringData, ...rest} = asMapping(document);
+	if (rest['kind'] !== 'Secret' || !isMapping(stringData)) {
 		return document;
 	}
 
-	const {stringData, ...rest} = document;
-	if (stringData === undefined || !isMapping(stringData)) {
-		return document;
-	}
-
-	const data = rest['data'] ?? null;
 	const encoded = Object.entries(stringData).map(
 		([key, value]) => [key, Buffer.from(typeof value === 'string' ? value : '').toString('base64')] as const,
 	);
-	return {...rest, data: {...(isMapping(data) && data), ...Object.fromEntries(encoded)}};
+	return {...rest, data: {...asMapping(rest['data']), ...Object.fromEntries(encoded)}};
 };
 
 /** Returns null for kinds that have no Pod spec. */
 export const getPodSpecPath = (document: JsonValue): FieldPath | null => {
-	const kind = isMapping(document) ? document['kind'] : null;
-	switch (kind) {
-		case 'Deployment':
-		case 'StatefulSet':
-		case 'DaemonSet':
-		case 'ReplicaSet':
-		case 'ReplicationController':
-		case 'Job': {
-			return ['spec', 'template', 'spec'];
-		}
-
-		case 'CronJob': {
-			return ['spec', 'jobTemplate', 'spec', 'template', 'spec'];
-		}
-
-		case 'Pod': {
-			return ['spec'];
-		}
-
-		default: {
-			return null;
-		}
+	const kind = textAt(document, 'kind') ?? '';
+	if (['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job'].includes(kind)) {
+		return ['spec', 'template', 'spec'];
 	}
+
+	return kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template', 'spec'] : kind === 'Pod' ? ['spec'] : null;
 };
 
 /** Returns the path of each list item that has a `name`. */
-export const listNamedItemPaths = (document: JsonValue, list: FieldPath): readonly FieldPath[] => {
-	const found = lookupField(document, list)?.value ?? null;
-	return (Array.isArray(found) ? (found as readonly JsonValue[]) : []).flatMap(item =>
+export const listNamedItemPaths = (document: JsonValue, list: FieldPath): readonly FieldPath[] =>
+	asList(lookupField(document, list)?.value).flatMap(item =>
 		isMapping(item) && typeof item['name'] === 'string'
 			? [[...list, {keys: [['name', item['name']] as const]}]]
 			: [],
 	);
-};
+
+export function listContainerPaths(
+	document: JsonValue,
+	lists = ['containers', 'initContainers'],
+): readonly FieldPath[] {
+	const podSpec = getPodSpecPath(document);
+	return podSpec === null ? [] : lists.flatMap(list => listNamedItemPaths(document, [...podSpec, list]));
+}
 
 /** Returns the prefix of `path` that the document explicitly sets to null, if any. */
 export const findNullAncestor = (document: JsonValue, path: FieldPath): FieldPath | null => {

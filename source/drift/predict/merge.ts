@@ -1,13 +1,8 @@
-import {lookupField, type FieldLookup, type FieldPath} from '../../shared/field-path.ts';
-import {isJsonSuperset, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isPathPrefix, lookupField, type FieldLookup, type FieldPath} from '../../shared/field-path.ts';
+import {getOwnField, isJsonSuperset, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {isOwnedAtomically, ownsFieldOrDescendant} from '../managed-fields/parse.ts';
 import type {ApplyContext, ApplySimulator, HelmApplyMethod, RevisionApply} from './apply-method.ts';
-import {
-	explainOwnership,
-	formatFieldManager,
-	isApplyingManager,
-	isOwnedAtomically,
-	ownsFieldOrDescendant,
-} from './conflicts.ts';
+import {explainOwnership, formatFieldManager, isApplyingManager} from './conflicts.ts';
 import {
 	areLookupsEqual,
 	encodeStringData,
@@ -20,20 +15,11 @@ import {
 
 const isVolumePath = (desired: JsonValue, path: FieldPath): boolean => {
 	const podSpec = getPodSpecPath(desired);
-	return (
-		podSpec !== null &&
-		path.length === podSpec.length + 2 &&
-		path[podSpec.length] === 'volumes' &&
-		podSpec.every((step, index) => path[index] === step)
-	);
+	return podSpec !== null && path.length === podSpec.length + 2 && isPathPrefix([...podSpec, 'volumes'], path);
 };
 
 const isDeploymentStrategyPath = (desired: JsonValue, path: FieldPath): boolean =>
-	isMapping(desired) &&
-	desired['kind'] === 'Deployment' &&
-	path.length === 2 &&
-	path[0] === 'spec' &&
-	path[1] === 'strategy';
+	getOwnField(desired, 'kind') === 'Deployment' && path.length === 2 && isPathPrefix(['spec', 'strategy'], path);
 
 /**
  * Whether a client-side patch drops the keys of this map that are not in the manifest. Deployment strategies and Pod

@@ -106,9 +106,9 @@ export const predictValidationError = (
 	const after = (path: FieldPath): ReturnType<typeof simulate>['after'] => simulate(path).after;
 	return (
 		validateImmutableFields(desired, context.live) ??
-		validateExclusiveFields(desired, context.live, after) ??
-		validateResourceRequests(desired, context.live, after) ??
-		validateKindConstraints(desired, context.live, after)
+		validateExclusiveFields(after, context.live, desired) ??
+		validateResourceRequests(after, context.live, desired) ??
+		validateKindConstraints(after, context.live, desired)
 	);
 };
 

@@ -3,20 +3,19 @@ import {getImmutableFields} from '../../kubernetes/immutable-fields.ts';
 import {parseQuantity} from '../../kubernetes/quantity.ts';
 import {
 	formatFieldPath,
+	isPathPrefix,
 	lookupField,
 	lookupSegment,
 	type FieldLookup,
 	type FieldPath,
 } from '../../shared/field-path.ts';
 import {asList, asMapping, getOwnField, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
-import {getPodSpecPath, listNamedItemPaths} from './documents.ts';
+import {getPodSpecPath, listContainerPaths, listNamedItemPaths} from './documents.ts';
 
-type KeyPath = readonly string[];
+type ValueAfterApply = (path: FieldPath) => FieldLookup;
 
-const startsWithKeyPath = (path: FieldPath, ancestor: FieldPath): boolean =>
-	ancestor.length <= path.length && ancestor.every((step, index) => path[index] === step);
-
-const splitKeyPath = (text: string): KeyPath => text.split('.');
+/** Returns why the API server would reject the result of the apply, or null. */
+type Validator = (valueAfterApply: ValueAfterApply, live: JsonValue, desired: JsonValue) => string | null;
 
 const formatImmutableError = (path: FieldPath): string =>
 	`${formatFieldPath(path)} is immutable and the live value differs. Delete and recreate the resource to change it.`;
@@ -27,7 +26,7 @@ const formatImmutableError = (path: FieldPath): string =>
  */
 export const validateImmutableFields = (desired: JsonValue, live: JsonValue): string | null => {
 	const found = getImmutableFields(textAt(desired, 'kind') ?? '')
-		.plain.map(text => splitKeyPath(text))
+		.plain.map(text => text.split('.'))
 		.find(path => {
 			const [desiredField, liveField] = [lookupField(desired, path), lookupField(live, path)];
 			return (
@@ -57,8 +56,8 @@ export const validateImmutableChange = (
 ): string | null => {
 	const {plain, deep} = getImmutableFields(textAt(desired, 'kind') ?? '');
 	const ancestor = [...plain, ...deep]
-		.map(text => splitKeyPath(text))
-		.find(immutablePath => startsWithKeyPath(path, immutablePath));
+		.map(text => text.split('.'))
+		.find(immutablePath => isPathPrefix(immutablePath, path));
 	if (ancestor !== undefined && (after !== null || deep.includes(ancestor.join('.')))) {
 		return formatImmutableError(ancestor);
 	}
@@ -74,15 +73,8 @@ export const validateImmutableChange = (
  *
  * Verified on Helm 3.22.0 and 4.3.1: `must be less than or equal to memory limit of 64Mi`.
  */
-export const validateResourceRequests = (
-	desired: JsonValue,
-	live: JsonValue,
-	valueAfterApply: (path: FieldPath) => FieldLookup,
-): string | null => {
-	const podSpec = getPodSpecPath(desired);
-	for (const container of podSpec === null
-		? []
-		: ['containers', 'initContainers'].flatMap(list => listNamedItemPaths(desired, [...podSpec, list]))) {
+export const validateResourceRequests: Validator = (valueAfterApply, live, desired) => {
+	for (const container of listContainerPaths(desired)) {
 		const limits = [...container, 'resources', 'limits'];
 		for (const name of new Set([...listKeysAtPath(desired, limits), ...listKeysAtPath(live, limits)])) {
 			const [request, limit] = [
@@ -97,8 +89,6 @@ export const validateResourceRequests = (
 
 	return null;
 };
-
-type ValueAfterApply = (path: FieldPath) => FieldLookup;
 
 const getListAtPath = (document: JsonValue, path: FieldPath): readonly JsonValue[] =>
 	asList(lookupField(document, path)?.value);
@@ -119,7 +109,7 @@ const toPortPath = (port: JsonValue): FieldPath => ['spec', 'ports', toPortSegme
  * Verified on Helm 3.22.0 and 4.3.1: `spec.ports[1].name: Duplicate value: "http"` and `spec.ports[0].name: Required
  * value`.
  */
-const validateServicePorts = (desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
+const validateServicePorts: Validator = (valueAfterApply, live, desired) => {
 	const desiredPorts = getListAtPath(desired, ['spec', 'ports']);
 	const liveOnlyPorts = getListAtPath(live, ['spec', 'ports']).filter(
 		port => lookupField(desired, toPortPath(port)) === null && valueAfterApply(toPortPath(port)) !== null,
@@ -153,11 +143,7 @@ const validateServicePorts = (desired: JsonValue, live: JsonValue, valueAfterApp
  * The Recreate and OnDelete strategies do not allow `rollingUpdate`. Verified on Helm 4.3.1 with --force-conflicts:
  * `may not be specified when strategy type is 'Recreate'`.
  */
-const validateUpdateStrategy = (
-	desired: JsonValue,
-	_live: JsonValue,
-	valueAfterApply: ValueAfterApply,
-): string | null => {
+const validateUpdateStrategy: Validator = (valueAfterApply, _live, desired) => {
 	const [field, type] =
 		getOwnField(desired, 'kind') === 'Deployment' ? ['strategy', 'Recreate'] : ['updateStrategy', 'OnDelete'];
 	const rolling = valueAfterApply(['spec', field, 'rollingUpdate']);
@@ -170,21 +156,13 @@ const isZeroCountOrPercent = (found: FieldLookup): boolean =>
 	found?.value === 0 || found?.value === '0%' || found?.value === '0';
 
 /** A rolling update must be able to either add or remove a pod. */
-const validateRollingUpdate = (
-	_desired: JsonValue,
-	_live: JsonValue,
-	valueAfterApply: ValueAfterApply,
-): string | null =>
+const validateRollingUpdate: Validator = valueAfterApply =>
 	isZeroCountOrPercent(valueAfterApply(['spec', 'strategy', 'rollingUpdate', 'maxSurge'])) &&
 	isZeroCountOrPercent(valueAfterApply(['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']))
 		? 'maxSurge and maxUnavailable would both be zero, which the API server rejects.'
 		: null;
 
-const validateReplicaBounds = (
-	_desired: JsonValue,
-	_live: JsonValue,
-	valueAfterApply: ValueAfterApply,
-): string | null => {
+const validateReplicaBounds: Validator = valueAfterApply => {
 	const [minReplicas, maxReplicas] = [
 		valueAfterApply(['spec', 'minReplicas'])?.value,
 		valueAfterApply(['spec', 'maxReplicas'])?.value,
@@ -202,7 +180,7 @@ const storageRequestPath = ['spec', 'resources', 'requests', 'storage'];
  * Verified on Kubernetes 1.37.2: `field can not be less than status.capacity` and `spec is immutable after creation
  * except resources.requests … for bound claims`.
  */
-const validatePvcSize = (_desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply): string | null => {
+const validatePvcSize: Validator = (valueAfterApply, live) => {
 	const [desiredSize, liveSize] = [
 		valueAfterApply(storageRequestPath)?.value ?? null,
 		lookupField(live, storageRequestPath)?.value ?? null,
@@ -221,12 +199,7 @@ const validatePvcSize = (_desired: JsonValue, live: JsonValue, valueAfterApply: 
 		: null;
 };
 
-const validatorsByKind: Readonly<
-	Record<
-		string,
-		ReadonlyArray<(desired: JsonValue, live: JsonValue, valueAfterApply: ValueAfterApply) => string | null>
-	>
-> = {
+const validatorsByKind: Readonly<Record<string, readonly Validator[]>> = {
 	Service: [validateServicePorts],
 	Deployment: [validateUpdateStrategy, validateRollingUpdate],
 	StatefulSet: [validateUpdateStrategy],
@@ -235,22 +208,10 @@ const validatorsByKind: Readonly<
 };
 
 /** Runs the kind's cross-field validations on the predicted result and returns the first error, or null. */
-export const validateKindConstraints = (
-	desired: JsonValue,
-	live: JsonValue,
-	valueAfterApply: ValueAfterApply,
-): string | null => {
-	const kind = getOwnField(desired, 'kind');
-	for (const validate of typeof kind === 'string' && Object.hasOwn(validatorsByKind, kind)
-		? validatorsByKind[kind]!
-		: []) {
-		const error = validate(desired, live, valueAfterApply);
-		if (error !== null) {
-			return error;
-		}
-	}
-
-	return null;
+export const validateKindConstraints: Validator = (valueAfterApply, live, desired) => {
+	const kind = textAt(desired, 'kind') ?? '';
+	const validators = Object.hasOwn(validatorsByKind, kind) ? validatorsByKind[kind]! : [];
+	return validators.map(validate => validate(valueAfterApply, live, desired)).find(error => error !== null) ?? null;
 };
 
 /** Mutually exclusive fields and the path of their parent. */
@@ -267,11 +228,8 @@ const listPodExclusiveGroups = (
 	live: JsonValue,
 	podSpec: FieldPath,
 ): readonly ExclusiveFieldGroup[] => {
-	const containers = ['containers', 'initContainers'].flatMap(list =>
-		listNamedItemPaths(desired, [...podSpec, list]),
-	);
 	return [
-		...containers.flatMap(container => [
+		...listContainerPaths(desired).flatMap(container => [
 			...['livenessProbe', 'readinessProbe', 'startupProbe'].map(probe => ({
 				around: [...container, probe],
 				members: handlerFields,
@@ -316,11 +274,7 @@ const isFieldSet = (found: FieldLookup): boolean => found !== null && found.valu
  * - ``may not be specified when `value` is not empty``
  * - `may not specify more than 1 volume type`
  */
-export const validateExclusiveFields = (
-	desired: JsonValue,
-	live: JsonValue,
-	valueAfterApply: (path: FieldPath) => FieldLookup,
-): string | null => {
+export const validateExclusiveFields: Validator = (valueAfterApply, live, desired) => {
 	for (const {around: parentPath, members} of listExclusiveGroups(desired, live)) {
 		// The live resource is valid, so only a field that the apply adds can cause a violation.
 		if (

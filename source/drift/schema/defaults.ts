@@ -1,6 +1,14 @@
 import {isSameQuantity} from '../../kubernetes/quantity.ts';
 import {lookupField} from '../../shared/field-path.ts';
-import {asMapping, getOwnField, isJsonEqual, isList, isMapping, type JsonValue} from '../../shared/json.ts';
+import {
+	asMapping,
+	getChildMapping,
+	getOwnField,
+	isJsonEqual,
+	isList,
+	isMapping,
+	type JsonValue,
+} from '../../shared/json.ts';
 import {
 	getStringOr,
 	hasFieldValue,
@@ -128,10 +136,13 @@ const defaultHpaMetrics: JsonValue = [
 	{type: 'Resource', resource: {name: 'cpu', target: {type: 'Utilization', averageUtilization: 80}}},
 ];
 
-const isContainerLimit = ({stored}: DefaultingContext): boolean => getStringOr(stored, 'type', '') === 'Container';
-
-const mergePreferringFirst = (...mappings: readonly JsonValue[]): JsonValue =>
-	Object.assign({}, ...mappings.filter(isMapping).toReversed()) as JsonValue;
+/** Merges other fields of a container limit. The first one that has a resource wins. */
+const defaultFromLimits =
+	(...names: readonly string[]): FieldDefault =>
+	({stored}) =>
+		getStringOr(stored, 'type', '') === 'Container'
+			? Object.fromEntries(names.toReversed().flatMap(name => Object.entries(getChildMapping(stored, name))))
+			: undefined;
 
 /** From `pkg/apis/autoscaling` and `SetDefaults_LimitRangeItem`. Verified on Kubernetes 1.37.2. */
 const scalingDefaults: FieldDefaults = {
@@ -146,33 +157,15 @@ const scalingDefaults: FieldDefaults = {
 	'HPAScalingRules.stabilizationWindowSeconds': defaultFromScalingRules('stabilizationWindowSeconds'),
 	'HPAScalingRules.selectPolicy': 'Max',
 	'HPAScalingRules.policies': defaultFromScalingRules('policies'),
-	'LimitRangeItem.default': defaultContext =>
-		isContainerLimit(defaultContext)
-			? mergePreferringFirst(
-					getOwnField(defaultContext.stored, 'default'),
-					getOwnField(defaultContext.stored, 'max'),
-				)
-			: undefined,
-	'LimitRangeItem.defaultRequest': defaultContext =>
-		isContainerLimit(defaultContext)
-			? mergePreferringFirst(
-					...['defaultRequest', 'default', 'max', 'min'].map(name =>
-						getOwnField(defaultContext.stored, name),
-					),
-				)
-			: undefined,
+	'LimitRangeItem.default': defaultFromLimits('default', 'max'),
+	'LimitRangeItem.defaultRequest': defaultFromLimits('defaultRequest', 'default', 'max', 'min'),
 };
 
 /** v1beta1 webhooks have more permissive defaults than v1. */
 const defaultByWebhookVersion =
-	(stable: JsonValue, beta: JsonValue | undefined) =>
+	(stable: JsonValue | undefined, beta: JsonValue) =>
 	({context}: DefaultingContext): JsonValue | undefined =>
 		context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? beta : stable;
-
-const defaultForBetaWebhooks =
-	(value: JsonValue) =>
-	({context}: DefaultingContext): JsonValue | undefined =>
-		context.apiVersion === 'admissionregistration.k8s.io/v1beta1' ? value : undefined;
 
 const webhookDefaults: FieldDefaults = {
 	failurePolicy: defaultByWebhookVersion('Fail', 'Ignore'),
@@ -180,8 +173,8 @@ const webhookDefaults: FieldDefaults = {
 	namespaceSelector: {},
 	objectSelector: {},
 	timeoutSeconds: defaultByWebhookVersion(10, 30),
-	sideEffects: defaultForBetaWebhooks('Unknown'),
-	admissionReviewVersions: defaultForBetaWebhooks(['v1beta1']),
+	sideEffects: defaultByWebhookVersion(undefined, 'Unknown'),
+	admissionReviewVersions: defaultByWebhookVersion(undefined, ['v1beta1']),
 };
 
 const rbacApiGroup = 'rbac.authorization.k8s.io';

@@ -31,27 +31,13 @@ const scalarPointerField: FieldSchema = {pointer: true, value: scalarSchema};
 const fieldNamePattern = /^[^*.:[{~]+/u;
 
 const parseValueSchema = (text: string): ValueSchema => {
-	switch (text) {
-		case '': {
-			return scalarSchema;
-		}
-
-		case ':quantity': {
-			return {form: 'quantity'};
-		}
-
-		case ':intOrString': {
-			return {form: 'intOrString'};
-		}
-
-		case ':bytes': {
-			return {form: 'bytes'};
-		}
-
-		default: {
-			return {form: 'struct', type: text};
-		}
+	if (text === '') {
+		return scalarSchema;
 	}
+
+	return text.startsWith(':')
+		? {form: text.slice(1) as 'quantity' | 'intOrString' | 'bytes'}
+		: {form: 'struct', type: text};
 };
 
 const parseFieldSchema = (pointer: boolean, rest: string): FieldSchema =>

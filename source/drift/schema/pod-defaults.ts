@@ -66,10 +66,8 @@ export const podDefaults: FieldDefaults = {
 	'PodSpec.schedulerName': 'default-scheduler',
 	'PodSpec.securityContext': {},
 	'PodSpec.terminationGracePeriodSeconds': 30,
-	'PodSpec.serviceAccount': ({stored}) =>
-		hasFieldValue(stored, 'serviceAccountName') ? getOwnField(stored, 'serviceAccountName') : undefined,
-	'PodSpec.serviceAccountName': ({stored}) =>
-		hasFieldValue(stored, 'serviceAccount') ? getOwnField(stored, 'serviceAccount') : undefined,
+	'PodSpec.serviceAccount': ({stored}) => stored['serviceAccountName'],
+	'PodSpec.serviceAccountName': ({stored}) => stored['serviceAccount'],
 	'PodSpec.enableServiceLinks': defaultForPodsOnly(true),
 	'ContainerPort.protocol': 'TCP',
 	'ContainerPort.hostPort': defaultContext =>
@@ -103,18 +101,12 @@ const getDefaultEmptyDir = ({stored, live}: DefaultingContext): JsonValue | unde
 	return listSources(stored).length === 0 && listSources(live).every(key => key === 'emptyDir') ? {} : undefined;
 };
 
-const rbdDefaults: FieldDefaults = {
-	'RBDVolumeSource.pool': 'rbd',
-	'RBDVolumeSource.user': 'admin',
-	'RBDVolumeSource.keyring': '/etc/ceph/keyring',
-	'RBDPersistentVolumeSource.pool': 'rbd',
-	'RBDPersistentVolumeSource.user': 'admin',
-	'RBDPersistentVolumeSource.keyring': '/etc/ceph/keyring',
-};
+const rbdDefaults: FieldDefaults = {pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring'};
 
 /** From `defaults.go` and the `+default` markers in `pkg/apis/core/v1` and `storage/v1` of Kubernetes 1.37.2. */
 export const volumeDefaults: FieldDefaults = {
-	...rbdDefaults,
+	...prefixWithGoType('RBDVolumeSource', rbdDefaults),
+	...prefixWithGoType('RBDPersistentVolumeSource', rbdDefaults),
 	'Volume.emptyDir': getDefaultEmptyDir,
 	'ConfigMapVolumeSource.defaultMode': defaultFileMode,
 	'SecretVolumeSource.defaultMode': defaultFileMode,

@@ -2,6 +2,7 @@ import {readFileSync} from 'node:fs';
 import process from 'node:process';
 import {createInterface} from 'node:readline';
 import {isatty} from 'node:tty';
+import {raceWithAbort} from '../../shared/concurrency.ts';
 import {describeFileError} from '../../shared/files.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {ConnectOptions} from '../http/options.ts';
@@ -50,16 +51,9 @@ export const createCredentialCache = (
 
 	const wait = async (shared: PendingCredential, signal: AbortSignal): Promise<Result<Credential>> => {
 		shared.waiting += 1;
-		const aborted = Promise.withResolvers<Result<Credential>>();
-		const abort = (): void => {
-			aborted.resolve(fail('interrupted', 'The request was interrupted.'));
-		};
-
-		signal.addEventListener('abort', abort);
 		try {
-			return await Promise.race([shared.answer, aborted.promise]);
+			return await raceWithAbort(shared.answer, signal, fail('interrupted', 'The request was interrupted.'));
 		} finally {
-			signal.removeEventListener('abort', abort);
 			shared.waiting -= 1;
 			if (shared.waiting === 0) {
 				shared.stop.abort();

@@ -1,6 +1,7 @@
 import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
-import {asNonEmptyString} from '../../shared/json.ts';
+import {asMapping, asNonEmptyString, getObjectField, parseJson, type ApiObject} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {getTimestampField} from '../object-fields.ts';
 
 /** A bearer token, a client certificate, or both. */
 export type Credential = {
@@ -10,8 +11,6 @@ export type Credential = {
 	/** Expiry in milliseconds since the epoch. Null means valid until the server rejects it. */
 	readonly expires: number | null;
 };
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * Parses the `ExecCredential` that a credential plugin printed.
@@ -25,19 +24,14 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 		return fail('unauthorized', 'it printed nothing');
 	}
 
-	let execCredential: Fields | null;
-	try {
-		execCredential = JSON.parse(output) as Fields | null;
-	} catch {
-		const parsed = parseHelmYaml(output);
-		if (!parsed.ok) {
-			return fail('unauthorized', 'its output is neither JSON nor YAML');
-		}
-
-		execCredential = parsed.value as Fields | null;
+	const json = parseJson(output);
+	const parsed = json === null ? parseHelmYaml(output) : ok(json);
+	if (!parsed.ok) {
+		return fail('unauthorized', 'its output is neither JSON nor YAML');
 	}
 
-	if (execCredential?.['kind'] !== 'ExecCredential') {
+	const execCredential: ApiObject = asMapping(parsed.value);
+	if (execCredential['kind'] !== 'ExecCredential') {
 		return fail('unauthorized', 'its output is not an ExecCredential');
 	}
 
@@ -48,7 +42,7 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 		);
 	}
 
-	const status = (execCredential['status'] ?? {}) as Fields;
+	const status = getObjectField(execCredential, 'status');
 	const token = asNonEmptyString(status['token']);
 	const cert = asNonEmptyString(status['clientCertificateData']);
 	const key = asNonEmptyString(status['clientKeyData']);
@@ -60,10 +54,9 @@ export const parseExecCredential = (output: string, apiVersion: string): Result<
 		return fail('unauthorized', 'it printed neither a token nor a certificate');
 	}
 
-	const expires = Date.parse(asNonEmptyString(status['expirationTimestamp']) ?? '');
 	return ok({
 		token,
 		certificate: cert === null || key === null ? null : {cert, key},
-		expires: Number.isNaN(expires) ? null : expires,
+		expires: getTimestampField(status, 'expirationTimestamp'),
 	});
 };

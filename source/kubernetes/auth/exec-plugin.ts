@@ -1,12 +1,12 @@
-import {Buffer} from 'node:buffer';
-import {readFileSync} from 'node:fs';
 import type {Socket} from 'node:net';
 import process from 'node:process';
 import {setImmediate as nextTurn, setTimeout as delay} from 'node:timers/promises';
+import type {Environment} from '../../shared/directories.ts';
 import {describeFileError} from '../../shared/files.ts';
 import {fail, type Result} from '../../shared/result.ts';
 import type {ClusterAccess} from '../kubeconfig/access.ts';
-import type {ExecPlugin, KubeconfigCluster} from '../kubeconfig/parse.ts';
+import {readPem} from '../kubeconfig/load.ts';
+import type {ExecPlugin} from '../kubeconfig/parse.ts';
 import {parseExecCredential, type Credential} from './exec-credential.ts';
 
 /** How a credential plugin's process ended. `stderr` is empty when it went straight to the terminal. */
@@ -32,7 +32,7 @@ export type PluginTerminal = {
 type PluginRunOptions = {
 	readonly command: string;
 	readonly args: readonly string[];
-	readonly environment: Readonly<Record<string, string | undefined>>;
+	readonly environment: Environment;
 	readonly interactive: boolean;
 	readonly terminal: PluginTerminal;
 	readonly signal: AbortSignal;
@@ -132,9 +132,6 @@ const supportedExecApiVersions: ReadonlySet<string> = new Set([
 	'client.authentication.k8s.io/v1beta1',
 ]);
 
-const readClusterCaData = (cluster: KubeconfigCluster): string | null =>
-	cluster.caData ?? (cluster.caFile === null ? null : Buffer.from(readFileSync(cluster.caFile)).toString('base64'));
-
 /**
  * Builds `KUBERNETES_EXEC_INFO`, with cluster details if `provideClusterInfo` is set. The keys follow `ExecCredential`
  * in client-go 0.37.2.
@@ -145,7 +142,7 @@ const buildExecInfo = (
 	{server, cluster}: ClusterAccess,
 	interactive: boolean,
 ): string => {
-	const caData = plugin.provideClusterInfo ? readClusterCaData(cluster) : null;
+	const caData = plugin.provideClusterInfo ? readPem(cluster.caData, cluster.caFile) : null;
 	return JSON.stringify({
 		kind: 'ExecCredential',
 		apiVersion,
@@ -218,15 +215,7 @@ const createPluginError = (
 export const fetchExecCredential = async (
 	access: ClusterAccess,
 	plugin: ExecPlugin,
-	{
-		environment,
-		terminal,
-		signal,
-	}: {
-		readonly environment: Readonly<Record<string, string | undefined>>;
-		readonly terminal: PluginTerminal;
-		readonly signal: AbortSignal;
-	},
+	{environment, terminal, signal}: Pick<PluginRunOptions, 'environment' | 'terminal' | 'signal'>,
 ): Promise<Result<Credential>> => {
 	const {apiVersion, command} = plugin;
 	if (command === null) {

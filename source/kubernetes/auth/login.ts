@@ -1,10 +1,10 @@
 /** The session's login. The cluster is fixed at the start; only credentials follow the kubeconfig. */
-import {readFileSync} from 'node:fs';
 import {isDeepStrictEqual} from 'node:util';
 import {describeFileError} from '../../shared/files.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {ConnectOptions} from '../http/options.ts';
 import type {ClusterAccess} from '../kubeconfig/access.ts';
+import {readPem} from '../kubeconfig/load.ts';
 import {createCredentialSource, type CredentialSource} from './credentials.ts';
 
 export type LoginState = {readonly access: ClusterAccess; readonly source: CredentialSource | null};
@@ -23,10 +23,6 @@ export type Login = {
 	 */
 	readonly renew: (rejected: LoginState) => boolean;
 };
-
-/** Base64 of a certificate or key that a kubeconfig holds inline or names by path. Throws if the file is unreadable. */
-export const readPem = (data: string | null, file: string | null): string | null =>
-	data ?? (file === null ? null : readFileSync(file, 'base64'));
 
 /** Reads the CA file now, so that replacing it later cannot make us trust another cluster at the same address. */
 export const embedCertificateAuthority = (access: ClusterAccess): Result<ClusterAccess> => {

@@ -1,6 +1,8 @@
 import {Buffer} from 'node:buffer';
 import {accessSync, closeSync, constants, openSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
+import type {Environment} from '../../shared/directories.ts';
 import {describeFileError} from '../../shared/files.ts';
+import {asMapping, asNonEmptyString, parseJson, type ApiObject} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {sendHttpRequest, type HttpResult} from '../http/exchange.ts';
 import {createRequestError} from '../http/network-errors.ts';
@@ -9,10 +11,7 @@ import {readKubeconfigText} from '../kubeconfig/load.ts';
 import {parseKubeconfig, type AuthProvider} from '../kubeconfig/parse.ts';
 import type {Credential} from './exec-credential.ts';
 
-type OidcRequestContext = {
-	readonly environment: Readonly<Record<string, string | undefined>>;
-	readonly signal: AbortSignal;
-};
+type OidcRequestContext = {readonly environment: Environment; readonly signal: AbortSignal};
 type OidcConfig = Readonly<Record<string, string>>;
 
 /** `refreshToken` is null if the issuer did not rotate it. */
@@ -88,13 +87,7 @@ const readIssuerCa = (config: OidcConfig): Result<Buffer | null> => {
 	}
 };
 
-const parseIssuerResponse = ({body}: IssuerResponse): Readonly<Record<string, unknown>> => {
-	try {
-		return JSON.parse(body.toString('utf8')) as Readonly<Record<string, unknown>>;
-	} catch {
-		return {};
-	}
-};
+const parseIssuerResponse = ({body}: IssuerResponse): ApiObject => asMapping(parseJson(body.toString('utf8')));
 
 /**
  * Like Go's oauth2 package, tries client credentials in the Authorization header first, then in the form body. A client
@@ -151,10 +144,7 @@ const refreshTokens = async (config: OidcConfig, context: OidcRequestContext): P
 		if (response.value.status === 200) {
 			const {id_token: idToken, refresh_token: refreshToken} = tokens;
 			return typeof idToken === 'string'
-				? ok({
-						idToken,
-						refreshToken: typeof refreshToken === 'string' && refreshToken !== '' ? refreshToken : null,
-					})
+				? ok({idToken, refreshToken: asNonEmptyString(refreshToken)})
 				: fail('unauthorized', `the issuer ${issuer} returned no id-token`);
 		}
 
@@ -216,14 +206,8 @@ const tokenExpiryMarginMs = 10_000;
 
 /** Returns the expiry in milliseconds since the epoch, or null if the token is not a JWT with an `exp` claim. */
 const parseJwtExpiry = (token: string): number | null => {
-	try {
-		const {exp} = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8')) as {
-			readonly exp?: unknown;
-		};
-		return typeof exp === 'number' ? exp * 1000 : null;
-	} catch {
-		return null;
-	}
+	const {exp} = asMapping(parseJson(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString('utf8')));
+	return typeof exp === 'number' ? exp * 1000 : null;
 };
 
 /** Rereads the kubeconfig, because kubectl or Helm may have refreshed the tokens since it was loaded. */

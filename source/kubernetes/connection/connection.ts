@@ -1,6 +1,7 @@
-import {setTimeout as wait} from 'node:timers/promises';
+import {systemClock} from '../../shared/clock.ts';
 import {getFileErrorCode} from '../../shared/files.ts';
 import {ok, type Result} from '../../shared/result.ts';
+import {parseTimestamp} from '../../shared/time.ts';
 import {createLogin, type Login} from '../auth/login.ts';
 import type {ApiResponse, BodyStream, HttpResult} from '../http/exchange.ts';
 import {createRequestError, type RequestDestination} from '../http/network-errors.ts';
@@ -113,28 +114,17 @@ function toApiRequest({method, path, text, isApply = false}: ApiWriteRequest, si
 	return {method, path, accept: 'application/json', body, signal, onHeaders: null};
 }
 
-const sleepUnlessAborted = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
-	try {
-		await wait(milliseconds, undefined, {signal});
-	} catch {
-		// The next request reports the abort.
-	}
-};
-
 const uncancelableRequest = new AbortController();
 
 const redactProxyUrl = (proxy: URL | null): string | null =>
 	proxy === null ? null : `${proxy.protocol}//${proxy.host}`;
 
-const toApiResponse = ({status, headers, body}: HttpResult & {readonly ok: true}): ApiResponse => {
-	const date = Date.parse(headers.date ?? '');
-	return {
-		status,
-		contentType: headers['content-type'] ?? '',
-		serverTime: Number.isNaN(date) ? null : date,
-		text: body.toString('utf8'),
-	};
-};
+const toApiResponse = ({status, headers, body}: HttpResult & {readonly ok: true}): ApiResponse => ({
+	status,
+	contentType: headers['content-type'] ?? '',
+	serverTime: parseTimestamp(headers.date ?? null),
+	text: body.toString('utf8'),
+});
 
 const maxRedirects = 10;
 
@@ -191,7 +181,7 @@ export const connect = (options: ConnectOptions): Result<Connection> => {
 		createHttpTransport(server, proxy.value, requestTimeout, access.cluster.tlsServerName),
 		proxy.value,
 	);
-	const sleep = options.sleep ?? sleepUnlessAborted;
+	const sleep = options.sleep ?? systemClock.sleep;
 	const trackOutage = createOutageTracker(requestTimeout);
 	const basePath = server.pathname.replace(/\/$/u, '');
 	const send = createRestartAwareSender(sender.send, `${basePath}/readyz`, sleep);

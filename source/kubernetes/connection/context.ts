@@ -1,4 +1,5 @@
 import {isValidNamespaceName} from '../../helm/command.ts';
+import type {Environment} from '../../shared/directories.ts';
 import type {StorageDriver} from '../object-metadata.ts';
 import path from 'node:path';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -36,10 +37,7 @@ const storageDriverAliases: Readonly<Record<string, StorageDriver>> = {
  * Helm accepts exactly these case-sensitive spellings (`pkg/action/action.go`, verified on 3.22.0 and 4.3.1). Fails
  * with `driver-unsupported` for unknown drivers and for `memory`.
  */
-export const resolveDriver = (
-	flag: string | null,
-	environment: Readonly<Record<string, string | undefined>>,
-): Result<StorageDriver> => {
+export const resolveDriver = (flag: string | null, environment: Environment): Result<StorageDriver> => {
 	const driverName = flag ?? environment['HELM_DRIVER'] ?? '';
 	const settingName = flag === null ? 'HELM_DRIVER' : '--driver';
 	const driver =
@@ -59,8 +57,6 @@ export const resolveDriver = (
 		'If the releases are in the cluster, pass --driver secret or --driver configmap.',
 	);
 };
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Command-line flags that select the cluster. Omitted flags are null. */
 export type ClusterSelectionFlags = Pick<

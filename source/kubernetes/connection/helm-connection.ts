@@ -1,4 +1,7 @@
 /** Describes the session's connection as a kubeconfig, so that Helm never reads the user's own. */
+import type {Environment} from '../../shared/directories.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import {readPem} from '../kubeconfig/load.ts';
 import type {StorageDriver} from '../object-metadata.ts';
 import {Buffer} from 'node:buffer';
 import process from 'node:process';
@@ -6,13 +9,10 @@ import type {HelmKubeconfig} from '../../helm/types.ts';
 import {describeFileError} from '../../shared/files.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {Credential} from '../auth/exec-credential.ts';
-import {readPem, type LoginState} from '../auth/login.ts';
+import type {LoginState} from '../auth/login.ts';
 import {reloadOidcConfig, saveOidcTokens} from '../auth/oidc.ts';
 import type {ClusterAccess, KubeconfigOverrides} from '../kubeconfig/access.ts';
 import {parseKubeconfig, type AuthProvider, type ExecPlugin} from '../kubeconfig/parse.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
-type Environment = Readonly<Record<string, string | undefined>>;
 
 const kubeconfigEntryName = 'helm-triage';
 
@@ -36,7 +36,7 @@ const buildExecUserEntry = (
 	plugin: ExecPlugin,
 	{token, certificate, expires}: Credential,
 	environment: Environment,
-): Fields => {
+): ApiObject => {
 	// A credential that arrives expired (clock skew) is still the one that our own requests use.
 	if (expires === null || expires <= Date.now()) {
 		return {
@@ -76,7 +76,7 @@ const buildUserEntry = (
 	credential: Credential | null,
 	oidc: AuthProvider | null,
 	environment: Environment,
-): Fields => {
+): ApiObject => {
 	if (credential !== null && user.exec !== null && user.tokenFile === null) {
 		return buildExecUserEntry(user.exec, credential, environment);
 	}
@@ -95,7 +95,7 @@ const buildUserEntry = (
 	};
 };
 
-const buildClusterEntry = ({server, cluster}: ClusterAccess): Fields => ({
+const buildClusterEntry = ({server, cluster}: ClusterAccess): ApiObject => ({
 	server,
 	'certificate-authority-data': readPem(cluster.caData, cluster.caFile),
 	'insecure-skip-tls-verify': cluster.insecure,
@@ -196,7 +196,7 @@ export type HelmConnectionSettings = {
 
 /** `kubeconfigFlag` is set if the user passed `--kubeconfig`, so that printed commands also work in another shell. */
 type HelmConnectionInput = {
-	readonly environment: Readonly<Record<string, string | undefined>>;
+	readonly environment: Environment;
 	readonly overrides: KubeconfigOverrides;
 	readonly context: string | null;
 	readonly driver: StorageDriver;

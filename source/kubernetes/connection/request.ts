@@ -10,7 +10,7 @@ import type {CredentialSource} from '../auth/credentials.ts';
 import type {LoginState} from '../auth/login.ts';
 import type {ClusterAccess} from '../kubeconfig/access.ts';
 import type {Impersonation} from '../kubeconfig/parse.ts';
-import {sendHttpRequest, type BodyStream, type HttpResult} from '../http/exchange.ts';
+import {sendHttpRequest, type BodyStream, type HttpRequest, type HttpResult} from '../http/exchange.ts';
 import {untrustedCertificateCodes} from '../http/network-errors.ts';
 import type {ConnectOptions} from '../http/options.ts';
 import {maxSockets, type HttpTransport} from '../http/proxy.ts';
@@ -144,14 +144,9 @@ const createClientKubeConfig = (
 	return config;
 };
 
-export type ApiRequest = {
-	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
-	readonly path: string;
+export type ApiRequest = Pick<HttpRequest, 'method' | 'path' | 'signal' | 'onHeaders'> & {
 	readonly accept: string;
 	readonly body: {readonly type: string; readonly text: string} | null;
-	readonly signal: AbortSignal;
-	/** Called when the headers of a 200 response arrive. */
-	readonly onHeaders: (() => void) | null;
 	readonly stream?: BodyStream | undefined;
 };
 

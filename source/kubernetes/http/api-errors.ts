@@ -1,25 +1,20 @@
-import type {V1Status} from '@kubernetes/client-node';
-import {getStringField, isApiObject} from '../../shared/json.ts';
-import {fail, type AppError, type Result} from '../../shared/result.ts';
-import {parseJsonResponse, type ApiResponse} from './exchange.ts';
+import {asNonEmptyString, getObjectField, getOwnField, getStringField, parseJson} from '../../shared/json.ts';
+import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
+import {failUnexpectedResponse, parseJsonResponse, type ApiResponse} from './exchange.ts';
 
 /**
  * Checks that a successful DELETE returned a Status or the resource, as the API server does (verified on Kubernetes
  * 1.37.2). Any other body came from a proxy or captive portal, so the outcome is unknown and an error is returned.
  */
-export const checkDeleteResponse = (response: ApiResponse, server: string): AppError | null => {
+export const parseDeleteResponse = (response: ApiResponse, server: string): Result<null> => {
 	const parsed = parseJsonResponse(response, server);
 	if (!parsed.ok) {
-		return parsed.problem;
+		return parsed;
 	}
 
-	return isApiObject(parsed.value) && getStringField(parsed.value, 'kind') !== null
-		? null
-		: fail(
-				'server-error',
-				`The server at ${server} returned an unexpected response to a delete request.`,
-				'Check the server address in the kubeconfig.',
-			).problem;
+	return getStringField(parsed.value, 'kind') === null
+		? failUnexpectedResponse(server, 'to a delete request')
+		: ok(null);
 };
 
 type WriteFailure = ReturnType<typeof fail>;
@@ -43,21 +38,44 @@ export type WriteVerifier<State> = {
 	/** Whether the resource still matches the write's preconditions. */
 	readonly isAsRead: (current: State) => boolean;
 	/** Builds the `moved` error for a concurrent write. */
-	readonly changed: (current: State | null) => WriteFailure;
+	readonly changed: (change: string) => WriteFailure;
+	/** The change to report if the reread resource does not exist. */
+	readonly describeMissing?: string;
+	/** The change to report for a conflict. */
+	readonly describeConflict?: string;
 	/** The hint to show if the resource cannot be reread. */
 	readonly unknown: string;
 };
 
 /**
- * Rereads a resource to determine the outcome of a write whose response was lost or ambiguous.
+ * Turns the response to a write into its outcome. If the response was lost or ambiguous, this rereads the resource.
  *
  * `evaluate` returns the outcome if it recognizes the current state, or null. On null, this fails with the original
  * error if the resource is unchanged, and with `moved` otherwise.
  */
-export const resolveWriteOutcome = async <State, T>(
-	{label, readAgain, isAsRead, changed: moved, unknown}: WriteVerifier<State>,
+export async function settleWrite<State, T>(
+	verifier: WriteVerifier<State>,
+	response: Result<ApiResponse>,
+	result: Result<T>,
+	evaluate: (current: State | null, error: AppError) => Result<T> | null,
+): Promise<Result<T>> {
+	if (response.ok && response.value.status === 409) {
+		return verifier.changed(verifier.describeConflict ?? 'was modified');
+	}
+
+	if (!result.ok && result.problem.code === 'not-found') {
+		return verifier.changed('was deleted');
+	}
+
+	return result.ok || !isWriteOutcomeUnknown(result.problem)
+		? result
+		: markRejection(await resolveWriteOutcome(verifier, result.problem, evaluate), response);
+}
+
+const resolveWriteOutcome = async <State, T>(
+	{label, readAgain, isAsRead, changed, describeMissing, unknown}: WriteVerifier<State>,
 	writeError: AppError,
-	evaluate: (current: State | null) => Result<T> | null,
+	evaluate: (current: State | null, error: AppError) => Result<T> | null,
 ): Promise<Result<T>> => {
 	const current = await readAgain();
 	if (!current.ok) {
@@ -69,14 +87,14 @@ export const resolveWriteOutcome = async <State, T>(
 	}
 
 	return (
-		evaluate(current.value) ??
+		evaluate(current.value, writeError) ??
 		(current.value !== null && isAsRead(current.value)
 			? fail(
 					writeError.code,
 					`${writeError.message} ${label} is unchanged, so nothing was written.`,
 					writeError.hint,
 				)
-			: moved(current.value))
+			: changed((current.value === null ? describeMissing : undefined) ?? 'was modified by another client'))
 	);
 };
 
@@ -96,23 +114,18 @@ export type ApiRequestInfo = {
 
 type ApiStatus = {
 	readonly message: string | null;
-	readonly reason: string | null;
+
 	/** The affected resource. Null if there is none, as when the kind is not served. */
 	readonly name: string | null;
 };
 
 /** Parses a Kubernetes Status object. Missing or invalid fields are null. */
 export const parseApiStatus = (text: string): ApiStatus => {
-	try {
-		const status = JSON.parse(text) as V1Status | null;
-		return {
-			message: typeof status?.message === 'string' && status.message !== '' ? status.message : null,
-			reason: typeof status?.reason === 'string' ? status.reason : null,
-			name: typeof status?.details?.name === 'string' ? status.details.name : null,
-		};
-	} catch {
-		return {message: null, reason: null, name: null};
-	}
+	const status = parseJson(text);
+	return {
+		message: asNonEmptyString(getOwnField(status, 'message')),
+		name: getStringField(getObjectField(status, 'details'), 'name'),
+	};
 };
 
 const describeRequestScope = ({namespace, name, verb}: ApiRequestInfo): string =>

@@ -34,6 +34,14 @@ export const parseJsonResponse = ({text, contentType}: ApiResponse, server: stri
 	}
 };
 
+/** `subject` completes "an unexpected response". */
+export const failUnexpectedResponse = (server: string, subject: string): ReturnType<typeof fail> =>
+	fail(
+		'server-error',
+		`The server at ${server} returned an unexpected response ${subject}.`,
+		'Check the server address in the kubeconfig.',
+	);
+
 /** Receives the body of a 200 response as it arrives. The response's own text is then empty. */
 export type BodyStream = {
 	readonly onHeaders: () => void;
@@ -42,7 +50,7 @@ export type BodyStream = {
 	readonly watchIdleMs?: number;
 };
 
-type HttpRequest = {
+export type HttpRequest = {
 	readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
 	readonly route: HttpTransport;
 	/** Path and query string, appended to `route.base`. */

@@ -32,23 +32,32 @@ export const untrustedCertificateCodes: ReadonlySet<string> = new Set([
 	'CERT_SIGNATURE_FAILURE',
 ]);
 
-type NetworkErrorDescription = {readonly message: string; readonly hint: string};
+type NetworkErrorDescription = {readonly message: string; readonly hint?: string};
 
-const socketErrorDescriptions: Readonly<Record<string, NetworkErrorDescription>> = {
-	ECONNREFUSED: {message: 'the connection was refused', hint: checkNetworkHint},
-	ENOTFOUND: {message: 'the host name was not found', hint: checkNetworkHint},
-	EAI_AGAIN: {message: 'the DNS lookup failed temporarily', hint: checkNetworkHint},
-	EHOSTUNREACH: {message: 'no route to host', hint: checkNetworkHint},
-	ENETUNREACH: {message: 'the network is unreachable', hint: checkNetworkHint},
-	ETIMEDOUT: {message: 'the connection timed out', hint: checkNetworkHint},
+const errorDescriptions: Readonly<Record<string, NetworkErrorDescription>> = {
+	ECONNREFUSED: {message: 'the connection was refused'},
+	ENOTFOUND: {message: 'the host name was not found'},
+	EAI_AGAIN: {message: 'the DNS lookup failed temporarily'},
+	EHOSTUNREACH: {message: 'no route to host'},
+	ENETUNREACH: {message: 'the network is unreachable'},
+	ETIMEDOUT: {message: 'the connection timed out'},
 	ECONNRESET: {
 		message: 'the connection was reset',
 		hint: 'Try again. If the error persists, a proxy or firewall may be closing the connection.',
 	},
 	EPIPE: {message: 'the connection was closed', hint: 'Try again.'},
+	CERT_HAS_EXPIRED: {
+		message: 'its certificate has expired',
+		hint: "The cluster's certificate must be renewed; check this machine's clock too.",
+	},
+	CERT_NOT_YET_VALID: {message: 'its certificate is not valid yet', hint: "Check this machine's clock."},
+	ERR_TLS_CERT_ALTNAME_INVALID: {
+		message: 'its certificate does not match the host name',
+		hint: 'Use a host name listed in the certificate, or set tls-server-name in the kubeconfig.',
+	},
 };
 
-const describeCertificateError = (code: string): NetworkErrorDescription | null => {
+const describeTlsError = (error: Error, code: string): NetworkErrorDescription | null => {
 	if (untrustedCertificateCodes.has(code)) {
 		return {
 			message:
@@ -57,32 +66,6 @@ const describeCertificateError = (code: string): NetworkErrorDescription | null 
 		};
 	}
 
-	switch (code) {
-		case 'CERT_HAS_EXPIRED': {
-			return {
-				message: 'its certificate has expired',
-				hint: "The cluster's certificate must be renewed; check this machine's clock too.",
-			};
-		}
-
-		case 'CERT_NOT_YET_VALID': {
-			return {message: 'its certificate is not valid yet', hint: "Check this machine's clock."};
-		}
-
-		case 'ERR_TLS_CERT_ALTNAME_INVALID': {
-			return {
-				message: 'its certificate does not match the host name',
-				hint: 'Use a host name listed in the certificate, or set tls-server-name in the kubeconfig.',
-			};
-		}
-
-		default: {
-			return null;
-		}
-	}
-};
-
-const describeTlsError = (error: Error, code: string): NetworkErrorDescription | null => {
 	if (code === 'EPROTO' || code.startsWith('ERR_SSL_')) {
 		return /wrong version number|packet length|http request/iu.test(error.message)
 			? {
@@ -94,7 +77,7 @@ const describeTlsError = (error: Error, code: string): NetworkErrorDescription |
 						message: 'the server rejected the TLS handshake',
 						hint: 'The client certificate may be missing or invalid. Get a new kubeconfig.',
 					}
-				: {message: `the TLS handshake failed (${code})`, hint: checkNetworkHint};
+				: {message: `the TLS handshake failed (${code})`};
 	}
 
 	return null;
@@ -126,27 +109,13 @@ const createNetworkError = (error: Error, destination: RequestDestination): AppE
 	}
 
 	const proxySuffix = proxy === null ? '' : ` through the proxy ${proxy}`;
-	const description =
-		socketErrorDescriptions[code] ?? describeCertificateError(code) ?? describeTlsError(error, code);
-	if (description !== null && description !== undefined) {
-		return fail(
-			'unreachable',
-			`Cannot reach the ${peer} at ${server}${proxySuffix}: ${description.message}.`,
-			description.hint,
-		).problem;
-	}
-
-	return code.startsWith('HPE_') || code.startsWith('Z_')
-		? fail(
-				'unreachable',
-				`Received an invalid HTTP response from ${server}${proxySuffix} (${code}).`,
-				checkNetworkHint,
-			).problem
-		: fail(
-				'unreachable',
-				`Cannot reach the ${peer} at ${server}${proxySuffix}: ${error.message}.`,
-				checkNetworkHint,
-			).problem;
+	const {message, hint = checkNetworkHint} = errorDescriptions[code] ??
+		describeTlsError(error, code) ?? {message: error.message};
+	const summary =
+		code.startsWith('HPE_') || code.startsWith('Z_')
+			? `Received an invalid HTTP response from ${server}${proxySuffix} (${code}).`
+			: `Cannot reach the ${peer} at ${server}${proxySuffix}: ${message}.`;
+	return fail('unreachable', summary, hint).problem;
 };
 
 /** Converts a failed request to an error that gives the server, the cause and the next step. */

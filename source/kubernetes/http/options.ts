@@ -1,3 +1,4 @@
+import type {Environment} from '../../shared/directories.ts';
 import type {Result} from '../../shared/result.ts';
 import type {ClusterAccess} from '../kubeconfig/access.ts';
 
@@ -25,7 +26,7 @@ export type ConnectOptions = {
 	readonly terminal?: TerminalSharing;
 	/** Idle timeout in milliseconds; 0 means no limit. */
 	readonly requestTimeout: number;
-	readonly environment: Readonly<Record<string, string | undefined>>;
+	readonly environment: Environment;
 	/** Called after every request. Null disables tracing. */
 	readonly onExchange: ((trace: RequestTrace) => void) | null;
 	/** Waits between retries. Null uses real timers. */

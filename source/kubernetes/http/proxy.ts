@@ -4,6 +4,7 @@ import https from 'node:https';
 import {BlockList, isIP, type Socket} from 'node:net';
 import type {Duplex} from 'node:stream';
 import tls from 'node:tls';
+import type {Environment} from '../../shared/directories.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 
 /** Builds the Proxy-Authorization header if the proxy URL has a username or password. */
@@ -18,11 +19,11 @@ const buildProxyAuthHeaders = (proxy: URL): Readonly<Record<string, string>> =>
 					),
 			};
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
 const getIpFamily = (address: string): 'ipv4' | 'ipv6' => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
 const stripIpv6Brackets = (hostname: string): string => hostname.replace(/^\[(?<address>.*)\]$/u, '$<address>');
+
+const getPort = ({port, protocol}: URL): number => (port === '' ? (protocol === 'https:' ? 443 : 80) : Number(port));
 
 const isInSubnet = (address: string, subnet: string, prefix: number): boolean => {
 	const list = new BlockList();
@@ -86,7 +87,7 @@ const getProxyFromEnvironment = (server: URL, environment: Environment): URL | n
 		return null;
 	}
 
-	const port = server.port === '' ? (server.protocol === 'https:' ? '443' : '80') : server.port;
+	const port = String(getPort(server));
 	const exempt = readVariable('NO_PROXY')
 		.split(',')
 		.map(entry => entry.trim().toLowerCase())
@@ -174,11 +175,11 @@ const createTunnelAgent = (proxy: URL, timeout: number, options: https.AgentOpti
 			callback(error, undefined as unknown as Duplex);
 		};
 
-		const host = proxy.hostname.replaceAll(/[[\]]/gu, '');
+		const host = stripIpv6Brackets(proxy.hostname);
 		const request = (secure ? https : http).request({
 			...(secure && buildProxyTlsOptions(host, target)),
 			host,
-			port: proxy.port === '' ? (secure ? 443 : 80) : proxy.port,
+			port: getPort(proxy),
 			method: 'CONNECT',
 			path: destination,
 			headers: {host: destination, ...buildProxyAuthHeaders(proxy)},
@@ -233,8 +234,6 @@ export type HttpTransport = {
 /** Leaves room for 32 resource reads alongside 16 reads of release records and up to eight watches. */
 export const maxSockets = 56;
 
-const stripHostBrackets = (hostname: string): string => hostname.replaceAll(/[[\]]/gu, '');
-
 /**
  * Creates a direct or proxied transport with one keep-alive agent.
  *
@@ -257,8 +256,8 @@ export const createHttpTransport = (
 	};
 	const direct: HttpTransport = {
 		secure,
-		host: stripHostBrackets(server.hostname),
-		port: Number(server.port === '' ? (secure ? 443 : 80) : server.port),
+		host: stripIpv6Brackets(server.hostname),
+		port: getPort(server),
 		agent: secure ? new https.Agent(options) : new http.Agent(options),
 		base: '',
 		headers: {},
@@ -278,8 +277,8 @@ export const createHttpTransport = (
 	const proxySecure = proxy.protocol === 'https:';
 	return {
 		secure: proxySecure,
-		host: stripHostBrackets(proxy.hostname),
-		port: Number(proxy.port === '' ? (proxySecure ? 443 : 80) : proxy.port),
+		host: stripIpv6Brackets(proxy.hostname),
+		port: getPort(proxy),
 		agent: proxySecure ? new https.Agent(options) : direct.agent,
 		base: server.origin,
 		headers: {host: server.host, ...buildProxyAuthHeaders(proxy)},

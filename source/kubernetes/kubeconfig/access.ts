@@ -1,4 +1,6 @@
 import path from 'node:path';
+import type {Environment} from '../../shared/directories.ts';
+import {asNonEmptyString} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
 import {
@@ -22,21 +24,9 @@ export type KubeconfigOverrides = {
 	readonly tlsServerName: string | null;
 };
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
 const goTrueValues: ReadonlySet<string> = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
 
-const trimCommasAndSpaces = (list: string): string => {
-	const parts = list.split(',');
-	const first = parts.findIndex(part => part.trim() !== '');
-	const last = parts.findLastIndex(part => part.trim() !== '');
-	return first === -1
-		? ''
-		: parts
-				.slice(first, last + 1)
-				.join(',')
-				.trim();
-};
+const trimCommasAndSpaces = (list: string): string => /[^\s,](?:.*[^\s,])?/su.exec(list)?.[0] ?? '';
 
 /**
  * Reads `HELM_KUBE*` as Helm 3.22.0 does (`pkg/cli/environment.go`): empty variables are ignored, groups are
@@ -48,10 +38,7 @@ export const readKubeconfigOverrides = (
 	{context, asUser, asGroups = []}: Pick<SessionOptions, 'context' | 'asUser' | 'asGroups'>,
 	environment: Environment,
 ): KubeconfigOverrides => {
-	const readVariable = (name: string): string | null => {
-		const value = environment[name] ?? '';
-		return value === '' ? null : value;
-	};
+	const readVariable = (name: string): string | null => asNonEmptyString(environment[name]);
 
 	const caFile = readVariable('HELM_KUBECAFILE');
 	const groups = trimCommasAndSpaces(environment['HELM_KUBEASGROUPS'] ?? '');
@@ -127,13 +114,7 @@ const applyUserOverrides = (user: KubeconfigUser, overrides: KubeconfigOverrides
 });
 
 /** Detects settings that client-go rejects before connecting, which would make Helm fail later. */
-const findAccessConflict = ({
-	user,
-	cluster,
-}: {
-	readonly user: KubeconfigUser;
-	readonly cluster: KubeconfigCluster;
-}): string | null => {
+const findAccessConflict = ({user, cluster}: ClusterAccess): string | null => {
 	const {impersonate} = user;
 	if (
 		impersonate.user === null &&

@@ -1,7 +1,9 @@
 import {existsSync, readFileSync, statSync} from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
+import type {Environment} from '../../shared/directories.ts';
 import {describeFileError, getFileErrorCode} from '../../shared/files.ts';
+import {asNonEmptyString} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {ClusterAccess, KubeconfigOverrides} from './access.ts';
 import {
@@ -12,8 +14,6 @@ import {
 	type ExecPlugin,
 	type Kubeconfig,
 } from './parse.ts';
-
-type Environment = Readonly<Record<string, string | undefined>>;
 
 export const serviceAccountFolder = '/var/run/secrets/kubernetes.io/serviceaccount';
 
@@ -39,8 +39,7 @@ export const readInClusterNamespace = (environment: Environment, folder: string)
 	}
 
 	try {
-		const fromFile = readFileSync(path.join(folder, 'namespace'), 'utf8').trim();
-		return fromFile === '' ? null : fromFile;
+		return asNonEmptyString(readFileSync(path.join(folder, 'namespace'), 'utf8').trim());
 	} catch {
 		return null;
 	}
@@ -220,3 +219,7 @@ export const loadKubeconfig = (source: KubeconfigSource): Result<LoadedKubeconfi
 
 	return ok({config: mergeKubeconfigs(configs), files, missing});
 };
+
+/** Base64 of a certificate or key that a kubeconfig holds inline or names by path. Throws if the file is unreadable. */
+export const readPem = (data: string | null, file: string | null): string | null =>
+	data ?? (file === null ? null : readFileSync(file, 'base64'));

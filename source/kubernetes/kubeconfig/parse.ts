@@ -1,5 +1,14 @@
 import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
+import {
+	asMapping,
+	getNonEmptyStringField,
+	getObjectField,
+	getStringMapField,
+	isApiObject,
+	type ApiObject,
+} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {getObjectList} from '../object-fields.ts';
 
 /** One `clusters` entry of a kubeconfig. Empty strings count as absent (null), as they do for kubectl. */
 export type KubeconfigCluster = {
@@ -74,130 +83,92 @@ export type Kubeconfig = {
 	readonly currentContext: string | null;
 };
 
-type Fields = Readonly<Record<string, unknown>>;
-
-const coerceToObject = (value: unknown): Fields =>
-	typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
 const coerceToArray = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 const coerceToBoolean = (value: unknown): boolean => value === true || value === 'true';
 
-/** Converts numbers and booleans to strings, so that an unquoted numeric password still works. */
-const coerceToString = (value: unknown): string | null => {
-	const coerced = typeof value === 'number' || typeof value === 'boolean' ? String(value) : value;
-	return typeof coerced === 'string' && coerced !== '' ? coerced : null;
-};
+const coerceToStrings = (value: unknown): string[] =>
+	coerceToArray(value).map(item => getNonEmptyStringField({item}, 'item') ?? '');
 
-const coerceToStrings = (value: unknown): string[] => coerceToArray(value).map(item => coerceToString(item) ?? '');
-
-const parseClusterEntry = (value: unknown): KubeconfigCluster => {
-	const cluster = coerceToObject(value);
-	const extension = coerceToArray(cluster['extensions'])
-		.map(coerceToObject)
-		.find(({name}) => name === 'client.authentication.k8s.io/exec');
+const parseClusterEntry = (cluster: ApiObject): KubeconfigCluster => {
+	const extension = getObjectList(cluster, 'extensions').find(
+		({name}) => name === 'client.authentication.k8s.io/exec',
+	);
 	return {
-		server: coerceToString(cluster['server']),
-		tlsServerName: coerceToString(cluster['tls-server-name']),
+		server: getNonEmptyStringField(cluster, 'server'),
+		tlsServerName: getNonEmptyStringField(cluster, 'tls-server-name'),
 		insecure: coerceToBoolean(cluster['insecure-skip-tls-verify']),
-		caFile: coerceToString(cluster['certificate-authority']),
-		caData: coerceToString(cluster['certificate-authority-data']),
-		proxyUrl: coerceToString(cluster['proxy-url']),
+		caFile: getNonEmptyStringField(cluster, 'certificate-authority'),
+		caData: getNonEmptyStringField(cluster, 'certificate-authority-data'),
+		proxyUrl: getNonEmptyStringField(cluster, 'proxy-url'),
 		disableCompression: coerceToBoolean(cluster['disable-compression']),
 		execConfig: extension?.['extension'] ?? null,
 	};
 };
 
-const parseExecConfig = (value: unknown): ExecPlugin | null => {
-	if (typeof value !== 'object' || value === null) {
-		return null;
-	}
+const parseExecConfig = (exec: ApiObject): ExecPlugin => ({
+	apiVersion: getNonEmptyStringField(exec, 'apiVersion'),
+	command: getNonEmptyStringField(exec, 'command'),
+	args: coerceToStrings(exec['args']),
+	env: getObjectList(exec, 'env').map(entry => ({
+		name: getNonEmptyStringField(entry, 'name') ?? '',
+		value: getNonEmptyStringField(entry, 'value') ?? '',
+	})),
+	installHint: getNonEmptyStringField(exec, 'installHint'),
+	provideClusterInfo: coerceToBoolean(exec['provideClusterInfo']),
+	interactiveMode: getNonEmptyStringField(exec, 'interactiveMode'),
+});
 
-	const exec = coerceToObject(value);
-	return {
-		apiVersion: coerceToString(exec['apiVersion']),
-		command: coerceToString(exec['command']),
-		args: coerceToStrings(exec['args']),
-		env: coerceToArray(exec['env'])
-			.map(coerceToObject)
-			.map(entry => ({name: coerceToString(entry['name']) ?? '', value: coerceToString(entry['value']) ?? ''})),
-		installHint: coerceToString(exec['installHint']),
-		provideClusterInfo: coerceToBoolean(exec['provideClusterInfo']),
-		interactiveMode: coerceToString(exec['interactiveMode']),
-	};
+const parseAuthProvider = (provider: ApiObject): AuthProvider | null => {
+	const name = getNonEmptyStringField(provider, 'name');
+	return name === null ? null : {name, config: getStringMapField(provider, 'config'), file: null};
 };
 
-const parseAuthProvider = (value: unknown): AuthProvider | null => {
-	const provider = coerceToObject(value);
-	const name = coerceToString(provider['name']);
-	return name === null
-		? null
-		: {
-				name,
-				config: Object.fromEntries(
-					Object.entries(coerceToObject(provider['config'])).map(([key, entry]) => [
-						key,
-						coerceToString(entry) ?? '',
-					]),
-				),
-				file: null,
-			};
-};
+const parseUserEntry = (user: ApiObject): KubeconfigUser => ({
+	token: getNonEmptyStringField(user, 'token'),
+	tokenFile: getNonEmptyStringField(user, 'tokenFile'),
+	certFile: getNonEmptyStringField(user, 'client-certificate'),
+	certData: getNonEmptyStringField(user, 'client-certificate-data'),
+	keyFile: getNonEmptyStringField(user, 'client-key'),
+	keyData: getNonEmptyStringField(user, 'client-key-data'),
+	username: getNonEmptyStringField(user, 'username'),
+	password: getNonEmptyStringField(user, 'password'),
+	impersonate: {
+		user: getNonEmptyStringField(user, 'as'),
+		uid: getNonEmptyStringField(user, 'as-uid'),
+		groups: coerceToStrings(user['as-groups']),
+		extra: Object.fromEntries(
+			Object.entries(getObjectField(user, 'as-user-extra')).map(([key, entry]) => [key, coerceToStrings(entry)]),
+		),
+	},
+	exec: isApiObject(user['exec']) ? parseExecConfig(user['exec']) : null,
+	authProvider: parseAuthProvider(getObjectField(user, 'auth-provider')),
+});
 
-const parseUserEntry = (value: unknown): KubeconfigUser => {
-	const user = coerceToObject(value);
-	return {
-		token: coerceToString(user['token']),
-		tokenFile: coerceToString(user['tokenFile']),
-		certFile: coerceToString(user['client-certificate']),
-		certData: coerceToString(user['client-certificate-data']),
-		keyFile: coerceToString(user['client-key']),
-		keyData: coerceToString(user['client-key-data']),
-		username: coerceToString(user['username']),
-		password: coerceToString(user['password']),
-		impersonate: {
-			user: coerceToString(user['as']),
-			uid: coerceToString(user['as-uid']),
-			groups: coerceToStrings(user['as-groups']),
-			extra: Object.fromEntries(
-				Object.entries(coerceToObject(user['as-user-extra'])).map(([key, entry]) => [
-					key,
-					coerceToStrings(entry),
-				]),
-			),
-		},
-		exec: parseExecConfig(user['exec']),
-		authProvider: parseAuthProvider(user['auth-provider']),
-	};
-};
-
-const parseContextEntry = (value: unknown): KubeconfigContext => {
-	const context = coerceToObject(value);
-	return {
-		cluster: coerceToString(context['cluster']),
-		user: coerceToString(context['user']),
-		namespace: coerceToString(context['namespace']),
-	};
-};
+const parseContextEntry = (context: ApiObject): KubeconfigContext => ({
+	cluster: getNonEmptyStringField(context, 'cluster'),
+	user: getNonEmptyStringField(context, 'user'),
+	namespace: getNonEmptyStringField(context, 'namespace'),
+});
 
 /** Converts a list of `{name, …}` entries to a map. As in kubectl, a duplicate name is an error. */
 const parseNamedEntries = <T>(
 	list: unknown,
 	listName: string,
 	key: string,
-	read: (value: unknown) => T,
+	read: (value: ApiObject) => T,
 ): Result<Map<string, T>> => {
 	if (list !== null && list !== undefined && !Array.isArray(list)) {
 		return fail('kubeconfig-invalid', `"${listName}" must be a list`);
 	}
 
 	const map = new Map<string, T>();
-	for (const item of coerceToArray(list)) {
-		const entry = coerceToObject(item);
-		const name = coerceToString(entry['name']) ?? '';
+	for (const entry of coerceToArray(list)) {
+		const name = getNonEmptyStringField(entry, 'name') ?? '';
 		if (map.has(name)) {
 			return fail('kubeconfig-invalid', `duplicate name "${name}" in ${listName}`);
 		}
 
-		map.set(name, read(entry[key]));
+		map.set(name, read(getObjectField(entry, key)));
 	}
 
 	return ok(map);
@@ -220,8 +191,8 @@ export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
 		return fail('kubeconfig-invalid', 'expected a YAML mapping');
 	}
 
-	const config = coerceToObject(read.value);
-	const kind = coerceToString(config['kind']);
+	const config = asMapping(read.value);
+	const kind = getNonEmptyStringField(config, 'kind');
 	if (kind !== null && kind !== 'Config') {
 		return fail('kubeconfig-invalid', `expected kind Config, found ${kind}`);
 	}
@@ -242,15 +213,15 @@ export const parseKubeconfig = (source: string): Result<Kubeconfig> => {
 				clusters: clusters.value,
 				users: users.value,
 				contexts: contexts.value,
-				currentContext: coerceToString(config['current-context']),
+				currentContext: getNonEmptyStringField(config, 'current-context'),
 			})
 		: contexts;
 };
 
-export const emptyKubeconfigUser: KubeconfigUser = parseUserEntry(null);
+export const emptyKubeconfigUser: KubeconfigUser = parseUserEntry({});
 
 /** The base for a cluster that is defined only by overrides. */
-export const emptyKubeconfigCluster: KubeconfigCluster = parseClusterEntry(null);
+export const emptyKubeconfigCluster: KubeconfigCluster = parseClusterEntry({});
 
 /**
  * Merges kubeconfigs in `KUBECONFIG` order. The first file to define an entry or `current-context` wins, and entries

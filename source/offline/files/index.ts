@@ -1,10 +1,10 @@
 import {LRUCache} from 'lru-cache';
 import {listAt, textAt} from '../../kubernetes/fields.ts';
-import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {StoredObject, StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {NonRecordObject} from '../../release/input/read-objects.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';
 import {findMaxOrNull, parseTimestamp} from '../../shared/time.ts';
-import type {DumpFile, DumpSource, ParsedFile, WalkEntry} from './source.ts';
+import {emptyParsedFile, type DumpFile, type DumpSource, type ParsedFile, type WalkEntry} from './source.ts';
 
 /**
  * Returns the latest timestamp written by the API server, in epoch milliseconds, or null. It is a lower bound for when
@@ -12,10 +12,10 @@ import type {DumpFile, DumpSource, ParsedFile, WalkEntry} from './source.ts';
  * Only creationTimestamp and managedFields times count. Release bodies use the Helm client's clock, and other fields,
  * such as a certificate's expiry, may be in the future. Either could make a lock look older than it is.
  */
-const findLatestServerTime = (records: readonly StoredObject[], others: readonly NonRecordObject[]): number | null =>
+const findLatestServerTime = (records: readonly StoredRecord[], others: readonly NonRecordObject[]): number | null =>
 	findMaxOrNull(
 		[
-			...records.flatMap(object => [object.createdAt, ...object.writers.map(writer => writer.time)]),
+			...records.flatMap(({object}) => [object.createdAt, ...object.writers.map(writer => writer.time)]),
 			...others.flatMap(({value}) => [
 				textAt(value, 'metadata.creationTimestamp'),
 				...listAt(value, 'metadata.managedFields').map(entry => textAt(entry, 'time')),
@@ -84,12 +84,10 @@ async function* batchWalkEntries(walk: AsyncIterable<WalkEntry>): AsyncGenerator
 	let batch: WalkEntry[] = [];
 	for await (const walkEntry of walk) {
 		batch.push(walkEntry);
-		if (batch.length !== indexBatchSize) {
-			continue;
+		if (batch.length === indexBatchSize) {
+			yield batch;
+			batch = [];
 		}
-
-		yield batch;
-		batch = [];
 	}
 
 	if (batch.length > 0) {
@@ -107,16 +105,11 @@ const toIndexedFile = (file: DumpFile, {records, others, problems, notes, isSkip
 	file,
 	objects: records.map(({object}) => object),
 	others: others.map((other, position) => toResourceIndexEntry(other, position)),
-	newest: findLatestServerTime(
-		records.map(({object}) => object),
-		others,
-	),
+	newest: findLatestServerTime(records, others),
 	problems,
 	notes,
 	isSkipped,
 });
-
-const emptyParsedFile: ParsedFile = {records: [], others: [], problems: [], notes: [], isSkipped: false};
 
 /** Creates a lazy index. A file is indexed again only if it has changed. */
 export const createFolderIndex = (source: DumpSource): FolderIndex => {

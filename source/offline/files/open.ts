@@ -67,13 +67,8 @@ const readScenario = async (
 
 		records.push(...parsed.value.records);
 		for (const {apiVersion, kind, namespace, name, value} of parsed.value.others) {
-			objects.push({
-				apiVersion: apiVersion ?? '',
-				kind: kind ?? '',
-				namespace,
-				name: name ?? '',
-				value: value as JsonValue,
-			});
+			const objectName = {apiVersion: apiVersion ?? '', kind: kind ?? '', namespace, name: name ?? ''};
+			objects.push({...objectName, value: value as JsonValue});
 		}
 	}
 

@@ -19,6 +19,8 @@ export type ParsedFile = {
 	readonly isSkipped: boolean;
 };
 
+export const emptyParsedFile: ParsedFile = {records: [], others: [], problems: [], notes: [], isSkipped: false};
+
 const createUnreadableError = (message: string, hint: string | null = null): AppError =>
 	fail('input-unreadable', message, hint).problem;
 
@@ -169,21 +171,17 @@ async function* walkFolder(root: string, signal: AbortSignal): AsyncGenerator<Wa
 			.toSorted(collator.compare);
 		for (let offset = 0; offset < paths.length; offset += statConcurrency) {
 			const statResults = await Promise.all(paths.slice(offset, offset + statConcurrency).map(tryStat));
-			for (const {target, stats, error} of statResults) {
+			for (const result of statResults) {
 				if (signal.aborted) {
 					return;
 				}
 
-				yield* visitEntry(target, stats, error);
+				yield* visitEntry(result);
 			}
 		}
 	}
 
-	async function* visitEntry(
-		target: string,
-		stats: Stats | null,
-		error: unknown,
-	): AsyncGenerator<WalkEntry, void, void> {
+	async function* visitEntry({target, stats, error}: StatResult): AsyncGenerator<WalkEntry, void, void> {
 		const name = path.relative(root, target);
 		if (stats === null) {
 			yield createWalkError('file', name, error);
@@ -248,13 +246,8 @@ const createFolderSource = (folder: string, options: DumpSourceOptions): DumpSou
 	async parse(file, signal) {
 		// An editor's swap file would look like a corrupt copy of the file being edited.
 		if (/(?:^|[/\\])\./u.test(file.name)) {
-			return ok({
-				records: [],
-				others: [],
-				problems: [],
-				notes: [`Skipped hidden ${file.name.endsWith('/') ? 'folder' : 'file'} ${file.name}.`],
-				isSkipped: false,
-			});
+			const note = `Skipped hidden ${file.name.endsWith('/') ? 'folder' : 'file'} ${file.name}.`;
+			return ok({...emptyParsedFile, notes: [note]});
 		}
 
 		return readDumpFile(file, options, signal);

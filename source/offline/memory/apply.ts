@@ -1,12 +1,14 @@
+import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {
 	listOwnedPaths,
+	ownsFieldOrDescendant,
 	parseFieldsV1,
 	readManagedFields,
 	type ManagedFieldsEntry,
 } from '../../drift/managed-fields/parse.ts';
 import {isInHelmScheme, type ApplyContext, type PlannedApply} from '../../drift/predict/apply-method.ts';
 import {isApplyingManager, predictConflicts, type PredictedConflict} from '../../drift/predict/conflicts.ts';
-import {encodeStringData} from '../../drift/predict/documents.ts';
+import {areLookupsEqual, encodeStringData} from '../../drift/predict/documents.ts';
 import {
 	validateExclusiveFields,
 	validateImmutableChange,
@@ -16,15 +18,16 @@ import {
 import {formatServerPath} from '../../drift/server-diff.ts';
 import {walkLeafFields} from '../../drift/walk.ts';
 import {getRawManagedFields} from '../../kubernetes/fields.ts';
-import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApplyConflict} from '../../kubernetes/types.ts';
+import {formatGroupKind} from '../../manifest/address.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {asMapping, getChildMapping, getOwnField, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {
+	createManagerEntry,
 	encodeFieldsV1,
 	getAppliedFieldPaths,
 	isEntryForManager,
-	isOwnedByAnyEntry,
 	removeOwnedFields,
 	type RawManagedFieldsEntry,
 } from './field-ownership.ts';
@@ -53,8 +56,6 @@ export type ServerSideApplyInput = {
 type ServerSideApplyResult =
 	| {readonly ok: true; readonly value: JsonValue}
 	| {readonly ok: false; readonly conflicts: readonly PredictedConflict[]};
-
-const simulatedHelmManager = 'helm';
 
 /** Replaces `managedFields`, omitting the key if there are no entries. */
 export const withManagedFields = (object: JsonValue, entries: readonly RawManagedFieldsEntry[]): JsonValue => {
@@ -109,22 +110,16 @@ const pruneUndesiredFields = (
  * another manager's field is a conflict unless forced. Server defaults are not added. A no-op apply changes nothing,
  * not even timestamps (verified on 1.37.2).
  */
-export const applyServerSideInMemory = ({
-	live,
-	previous,
-	desired: document,
-	force,
-	migrates,
-	time,
-}: ServerSideApplyInput): ServerSideApplyResult => {
-	const desired = stripReadOnlyFields(document);
+export const applyServerSideInMemory = (input: ServerSideApplyInput): ServerSideApplyResult => {
+	const {live, previous, force, migrates, time} = input;
+	const desired = stripReadOnlyFields(input.desired);
 	const normalized = encodeStringData(desired);
 	const entries = readManagedFields(live);
 	const write: PlannedApply = {method: 'ssa', forced: force, migrates, previous, desired};
 	const context: ApplyContext = {
 		typed: true,
 		entries,
-		releaseManager: simulatedHelmManager,
+		releaseManager: helmManager,
 		live,
 		upgrade: write,
 		rollback: null,
@@ -140,18 +135,14 @@ export const applyServerSideInMemory = ({
 		live,
 		normalized,
 		helmEntries.flatMap(entry => getRemovableFields(entry, encodeStringData(previous))),
-		path =>
-			isOwnedByAnyEntry(
-				entries.filter(entry => !helmEntries.includes(entry)),
-				path,
-			),
+		path => entries.some(entry => !helmEntries.includes(entry) && ownsFieldOrDescendant(entry, path)),
 	);
 	const value = mergeIntoLive({have: pruned, want: normalized, environment: schema, managers: entries});
 	const fields = encodeFieldsV1(getAppliedFieldPaths(desired, schema, entries));
 	const before = getRawManagedFields(live);
-	const helmApplyEntry = before.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Apply'));
+	const helmApplyEntry = before.find(entry => isEntryForManager(entry, helmManager, 'Apply'));
 	const otherEntries = removeOwnedFields(
-		before.filter(entry => !isEntryForManager(entry, simulatedHelmManager, migrates ? null : 'Apply')),
+		before.filter(entry => !isEntryForManager(entry, helmManager, migrates ? null : 'Apply')),
 		path => conflicts.some(conflict => isJsonEqual(conflict.path, path)) || wasFieldRemoved(live, value, path),
 	);
 	if (
@@ -163,15 +154,11 @@ export const applyServerSideInMemory = ({
 		return {ok: true, value: live};
 	}
 
-	const entry: RawManagedFieldsEntry = {
-		manager: simulatedHelmManager,
-		operation: 'Apply',
-		apiVersion: schema.apiVersion,
-		time,
-		fieldsType: 'FieldsV1',
-		fieldsV1: fields,
-	};
-	return {ok: true, value: withManagedFields(value, [entry, ...otherEntries])};
+	const ownEntry = createManagerEntry(
+		{manager: helmManager, operation: 'Apply', apiVersion: schema.apiVersion, time},
+		fields,
+	);
+	return {ok: true, value: withManagedFields(value, [ownEntry, ...otherEntries])};
 };
 
 /** Converts conflicts to the form that the API server reports. */
@@ -206,15 +193,7 @@ export const formatApplyConflictMessage = (conflicts: readonly ApplyConflict[]):
 	return `Apply failed with ${conflicts.length} conflicts: ${[...groups].join('\n')}`;
 };
 
-export type ClientSidePatchInput = {
-	/** Null if the resource does not exist yet. */
-	readonly live: JsonValue;
-	/** The resource in the previous manifest, with Helm's ownership metadata. Null if absent. */
-	readonly previous: JsonValue;
-	readonly desired: JsonValue;
-	/** RFC 3339, whole seconds. */
-	readonly time: string;
-};
+export type ClientSidePatchInput = Omit<ServerSideApplyInput, 'force' | 'migrates'>;
 
 /** Removes fields dropped since the previous manifest, sets the desired fields and keeps the rest. */
 const applyThreeWayMerge = (
@@ -250,18 +229,13 @@ const applyTwoWayMerge = (live: JsonValue, previous: JsonValue, target: JsonValu
 
 	const [current, before] = [asMapping(live), asMapping(previous)];
 	const kept = Object.entries(current).filter(([key]) => !Object.hasOwn(before, key) || Object.hasOwn(target, key));
-	const changed = Object.entries(target).filter(
-		([key, inner]) => inner !== null && !isJsonEqual(getOwnField(before, key), inner),
-	);
-	return {
-		...Object.fromEntries(kept),
-		...Object.fromEntries(
-			changed.map(([key, inner]) => [
-				key,
-				applyTwoWayMerge(getOwnField(current, key), getOwnField(before, key), inner),
-			]),
-		),
-	};
+	const changed = Object.entries(target)
+		.filter(([key, inner]) => inner !== null && !isJsonEqual(getOwnField(before, key), inner))
+		.map(
+			([key, inner]) =>
+				[key, applyTwoWayMerge(getOwnField(current, key), getOwnField(before, key), inner)] as const,
+		);
+	return Object.fromEntries([...kept, ...changed]);
 };
 
 /**
@@ -286,7 +260,7 @@ export const patchClientSideInMemory = ({live, previous, desired, time}: ClientS
 		path => live === null || hasFieldChanged(live, value, path),
 	);
 	const entries = getRawManagedFields(live);
-	const helmUpdateEntry = entries.find(entry => isEntryForManager(entry, simulatedHelmManager, 'Update'));
+	const helmUpdateEntry = entries.find(entry => isEntryForManager(entry, helmManager, 'Update'));
 	const ownedPaths = listOwnedPaths(parseFieldsV1(helmUpdateEntry?.['fieldsV1'] ?? null)).filter(
 		path => !isFieldAbsent(value, path),
 	);
@@ -295,25 +269,13 @@ export const patchClientSideInMemory = ({live, previous, desired, time}: ClientS
 		entries.filter(entry => entry !== helmUpdateEntry),
 		path => changedKeys.has(JSON.stringify(path)) || wasFieldRemoved(live, value, path),
 	);
-	return withManagedFields(value, [
-		{
-			manager: simulatedHelmManager,
-			operation: 'Update',
-			apiVersion: schema.apiVersion,
-			time,
-			fieldsType: 'FieldsV1',
-			fieldsV1: encodeFieldsV1([...ownedPaths, ...changed]),
-		},
-		...otherEntries,
-	]);
+	const writer = {manager: helmManager, operation: 'Update', apiVersion: schema.apiVersion, time};
+	const ownEntry = createManagerEntry(writer, encodeFieldsV1([...ownedPaths, ...changed]));
+	return withManagedFields(value, [ownEntry, ...otherEntries]);
 };
 
-const hasFieldChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolean => {
-	const [oldField, newField] = [lookupField(before, path), lookupField(after, path)];
-	return oldField === null || newField === null
-		? oldField !== newField
-		: !isJsonEqual(oldField.value, newField.value);
-};
+const hasFieldChanged = (before: JsonValue, after: JsonValue, path: FieldPath): boolean =>
+	!areLookupsEqual(lookupField(before, path), lookupField(after, path));
 
 /** Returns the outermost immutable field that contains the change, or null if the change is allowed. */
 const findImmutableAncestor = (
@@ -340,9 +302,8 @@ export const validateSimulatedUpdate = (
 		return null;
 	}
 
-	const group = getApiGroup(apiVersion);
 	const formatValidationError = (detail: string): string =>
-		`${group === '' ? kind : `${kind}.${group}`} "${name}" is invalid: ${detail}`;
+		`${formatGroupKind({apiVersion, kind})} "${name}" is invalid: ${detail}`;
 	const target = encodeStringData(desired);
 	const schema = getMergeSchema(target, []);
 	const changes = [...walkLeafFields(after, schema), ...walkLeafFields(live, schema)]
@@ -360,8 +321,8 @@ export const validateSimulatedUpdate = (
 
 	const getUpdatedValue = (path: FieldPath): ReturnType<typeof lookupField> => lookupField(after, path);
 	const violation =
-		validateExclusiveFields(target, live, getUpdatedValue) ??
-		validateResourceRequests(target, live, getUpdatedValue) ??
-		validateKindConstraints(target, live, getUpdatedValue);
+		validateExclusiveFields(getUpdatedValue, live, target) ??
+		validateResourceRequests(getUpdatedValue, live, target) ??
+		validateKindConstraints(getUpdatedValue, live, target);
 	return violation === null ? null : formatValidationError(violation);
 };

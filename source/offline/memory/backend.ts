@@ -6,14 +6,14 @@ import {parseLiveObjectMetadata, type StorageDriver} from '../../kubernetes/obje
 import type {Cluster, ResourceWriter} from '../../kubernetes/types.ts';
 import type {ReleaseRecordWriter, ReleaseStore} from '../../release/storage/types.ts';
 import type {Clock} from '../../shared/clock.ts';
-import {getChildMapping, isMapping} from '../../shared/json.ts';
+import {asMapping, getChildMapping} from '../../shared/json.ts';
 import {fail, ok} from '../../shared/result.ts';
 import type {Scenario, ScenarioResource} from '../scenario.ts';
 import {createMemoryCluster, createMemoryObjectWriter} from './cluster.ts';
 import {createControllers} from './controllers.ts';
 import {createMemoryHelmRunner, describeSimulatedHelm} from './helm-runner.ts';
 import {finishRunningUpgrade} from './helm-upgrade.ts';
-import {createIdentifierGenerator, createLiveObjects, highestResourceVersion, type LiveObjects} from './objects.ts';
+import {createIdentifierGenerator, createLiveObjects, type LiveObjects} from './objects.ts';
 import {isSimulationResource, readSimulation} from './simulation.ts';
 import {
 	createMemoryRecordStorage,
@@ -61,13 +61,7 @@ export const createMemoryFileSystem = (): MemoryFileSystem => {
 			const files = backups.get(id);
 			return files === undefined
 				? failBackupNotFound(id)
-				: ok(
-						files
-							.entries()
-							.map(([name, content]) => ({name, content}))
-							.toArray()
-							.toSorted(compareBackupFiles),
-					);
+				: ok(Array.from(files, ([name, content]) => ({name, content})).toSorted(compareBackupFiles));
 		},
 		readJournal: async () => ok({entries: journalled, unreadable: 0}),
 		async saveFile(path, content, overwrite) {
@@ -122,24 +116,15 @@ type MemoryBackendOptions = {
 const addMissingIdentifiers = (objects: readonly ScenarioResource[]): readonly ScenarioResource[] => {
 	const {uid, resourceVersion} = createIdentifierGenerator(
 		'recorded object',
-		highestResourceVersion(objects.map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null})),
+		objects.map(({value}) => parseLiveObjectMetadata(value)),
 	);
 	return objects.map(object => {
-		const {value} = object;
-		const {uid: existingUid = null, resourceVersion: version = null} = getChildMapping(value, 'metadata');
-		return existingUid !== null && version !== null
-			? object
-			: {
-					...object,
-					value: {
-						...(isMapping(value) && value),
-						metadata: {
-							...getChildMapping(value, 'metadata'),
-							uid: existingUid ?? uid(),
-							resourceVersion: version ?? resourceVersion(),
-						},
-					},
-				};
+		const metadata = getChildMapping(object.value, 'metadata');
+		const identifiers = {
+			uid: metadata['uid'] ?? uid(),
+			resourceVersion: metadata['resourceVersion'] ?? resourceVersion(),
+		};
+		return {...object, value: {...asMapping(object.value), metadata: {...metadata, ...identifiers}}};
 	});
 };
 

@@ -1,5 +1,5 @@
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
-import {getFinalizers, getRawManagedFields} from '../../kubernetes/fields.ts';
+import {getFinalizers, getRawManagedFields, isTerminating} from '../../kubernetes/fields.ts';
 import {selectLogLines} from '../../kubernetes/log-lines.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import {buildJsonPatch, type ResourcePatchContent} from '../../kubernetes/object-patch.ts';
@@ -8,7 +8,7 @@ import type {Cluster, DryRunApplyResult, DryRunQuery, ResourceWriter, ServedKind
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
 import {applyJsonPatch, splitJsonPointer} from '../../shared/json-patch.ts';
-import {getChildMapping, getStringField, type JsonValue} from '../../shared/json.ts';
+import type {JsonValue} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {createOfflineCluster} from '../cluster.ts';
 import type {Scenario, ScenarioMetadata} from '../scenario.ts';
@@ -20,7 +20,7 @@ import {
 	withManagedFields,
 } from './apply.ts';
 import type {Controllers} from './controllers.ts';
-import {encodeFieldsV1, isEntryForManager, removeOwnedFields} from './field-ownership.ts';
+import {createManagerEntry, encodeFieldsV1, isEntryForManager, removeOwnedFields} from './field-ownership.ts';
 import {deleteObject, formatServerTimestamp, type LiveObjects} from './objects.ts';
 
 /** A dry run is never stored, so any timestamp will do. */
@@ -113,21 +113,11 @@ const takeFieldOwnership = (
 		.flatMap(entry => entry.paths())
 		.filter(path => !writtenPaths.has(JSON.stringify(path)));
 	const ownedPaths = [...existing, ...paths.filter((_, index) => changes[index]!.to !== null)];
-	return withManagedFields(written, [
-		...otherEntries,
-		...(ownedPaths.length === 0
-			? []
-			: [
-					{
-						manager: triageFieldManager,
-						operation: 'Update',
-						apiVersion,
-						time,
-						fieldsType: 'FieldsV1',
-						fieldsV1: encodeFieldsV1(ownedPaths),
-					},
-				]),
-	]);
+	const own = createManagerEntry(
+		{manager: triageFieldManager, operation: 'Update', apiVersion, time},
+		encodeFieldsV1(ownedPaths),
+	);
+	return withManagedFields(written, ownedPaths.length === 0 ? otherEntries : [...otherEntries, own]);
 };
 
 /**
@@ -175,9 +165,7 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
 
 			const written = takeFieldOwnership(patched.value, content, target.apiVersion, now());
 			live.write(target, written);
-			const isFinalized =
-				getStringField(getChildMapping(written, 'metadata'), 'deletionTimestamp') !== null &&
-				getFinalizers(written).length === 0;
+			const isFinalized = isTerminating(written) && getFinalizers(written).length === 0;
 			if (isFinalized) {
 				deleteObject(live, target, {time: now()});
 			}
@@ -194,7 +182,7 @@ export const createMemoryObjectWriter = (live: LiveObjects, clock: Clock): Resou
 			) {
 				return failResourceChanged(
 					target,
-					live.get(target) === null ? 'was deleted' : 'was modified by another client',
+					existing === null ? 'was deleted' : 'was modified by another client',
 				);
 			}
 

@@ -1,6 +1,5 @@
 import {listOwnedPaths, parseFieldsV1, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
 import {getListType, isAtomicMap} from '../../drift/merge-keys.ts';
-import {ownsFieldOrDescendant} from '../../drift/predict/conflicts.ts';
 import {walkLeafFields, type SchemaContext} from '../../drift/walk.ts';
 import {toSchemaPath, type FieldPath, type FieldPathSegment} from '../../shared/field-path.ts';
 import {getStringField, isList, isMapping, type JsonValue, type Mapping} from '../../shared/json.ts';
@@ -65,21 +64,12 @@ const truncateAtAtomicField = (
 	{group, kind}: SchemaContext,
 	entries: readonly ManagedFieldsEntry[],
 ): FieldPath => {
-	const shape: string[] = [];
-	for (const [index, step] of path.entries()) {
-		if (
-			typeof step === 'number' ||
-			(index > 0 &&
-				isAtomicMap(group, kind, shape) &&
-				!entries.some(entry => entry.ownsBelow(path.slice(0, index))))
-		) {
-			return path.slice(0, index);
-		}
-
-		shape.push(typeof step === 'string' ? step : '[]');
-	}
-
-	return path;
+	const isAtomic = (parent: FieldPath): boolean =>
+		parent.length > 0 &&
+		isAtomicMap(group, kind, toSchemaPath(parent)) &&
+		!entries.some(entry => entry.ownsBelow(parent));
+	const length = path.findIndex((step, index) => typeof step === 'number' || isAtomic(path.slice(0, index)));
+	return length === -1 ? path : path.slice(0, length);
 };
 
 /** An empty list whose items are owned individually adds no owned fields. */
@@ -133,6 +123,8 @@ export const isEntryForManager = (entry: JsonValue, manager: string, operation: 
 	(getStringField(entry, 'subresource') ?? '') === '' &&
 	(operation === null || getStringField(entry, 'operation') === operation);
 
-/** Whether any entry owns the field or one of its descendants. */
-export const isOwnedByAnyEntry = (entries: readonly ManagedFieldsEntry[], path: FieldPath): boolean =>
-	entries.some(entry => ownsFieldOrDescendant(entry, path));
+export const createManagerEntry = (writer: Mapping, fieldsV1: JsonValue): RawManagedFieldsEntry => ({
+	...writer,
+	fieldsType: 'FieldsV1',
+	fieldsV1,
+});

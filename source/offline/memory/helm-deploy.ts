@@ -1,5 +1,6 @@
 /** The steps that a simulated rollback and a simulated upgrade share. */
 import {buildDesiredObject} from '../../drift/desired.ts';
+import {isSameKindVersion} from '../../kubernetes/resource-name.ts';
 import type {ServedKind} from '../../kubernetes/types.ts';
 import {isNamespaced} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy, resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
@@ -12,6 +13,7 @@ import {
 	patchClientSideInMemory,
 	toApplyConflicts,
 	validateSimulatedUpdate,
+	type ClientSidePatchInput,
 } from './apply.ts';
 import {reconcileIntervalMs, type Controllers} from './controllers.ts';
 import {completeRevertedRollout} from './deployment.ts';
@@ -40,8 +42,6 @@ type ResourceApplyContext = {
 	readonly time: string;
 };
 
-type ThreeWayMergeInput = {readonly live: JsonValue; readonly previous: JsonValue; readonly desired: JsonValue};
-
 type ResourceApplyResult =
 	| {readonly ok: true; readonly value: JsonValue}
 	| {readonly ok: false; readonly error: string};
@@ -56,7 +56,7 @@ const formatHelmResourceName = ({namespace, name, apiVersion, kind}: ManifestObj
  */
 const applyManifestResource = (
 	object: ManifestObject,
-	{live, previous, desired}: ThreeWayMergeInput,
+	{live, previous, desired}: Omit<ClientSidePatchInput, 'time'>,
 	{method, force, time}: ResourceApplyContext,
 ): ResourceApplyResult => {
 	if (method === 'csa') {
@@ -67,23 +67,17 @@ const applyManifestResource = (
 			: {ok: false, error: `cannot patch "${object.name}" with kind ${object.kind}: ${validationError}`};
 	}
 
+	const resourceName = formatHelmResourceName(object);
 	const result = applyServerSideInMemory({live, previous, desired, force, migrates: true, time});
 	if (!result.ok) {
-		return {
-			ok: false,
-			error:
-				`conflict occurred while applying object ${formatHelmResourceName(object)}: ` +
-				formatApplyConflictMessage(toApplyConflicts(result.conflicts)),
-		};
+		const conflicts = formatApplyConflictMessage(toApplyConflicts(result.conflicts));
+		return {ok: false, error: `conflict occurred while applying object ${resourceName}: ${conflicts}`};
 	}
 
 	const validationError = validateSimulatedUpdate(object, live, desired, result.value);
 	return validationError === null
 		? result
-		: {
-				ok: false,
-				error: `server-side apply failed for object ${formatHelmResourceName(object)}: ${validationError}`,
-			};
+		: {ok: false, error: `server-side apply failed for object ${resourceName}: ${validationError}`};
 };
 
 /**
@@ -99,12 +93,8 @@ const applyResources = (
 ): string | null => {
 	const {live, kinds, release} = context;
 	const buildDesired = ({document, apiVersion, kind}: ManifestObject): JsonValue => {
-		const owner = {
-			release: release.name,
-			namespace: release.namespace,
-			namespaced: isNamespaced(apiVersion, kind, kinds),
-		};
-		return buildDesiredObject(document.value, owner);
+		const namespaced = isNamespaced(apiVersion, kind, kinds);
+		return buildDesiredObject(document.value, {release: release.name, namespace: release.namespace, namespaced});
 	};
 
 	const previous = new Map(before.map(object => [object.address, buildDesired(object)]));
@@ -174,10 +164,7 @@ const delaysMs = {build: 900, apply: 700, wait: 1400};
 export const findUnservedResource = (
 	objects: readonly ManifestObject[],
 	kinds: readonly ServedKind[],
-): ManifestObject | undefined =>
-	objects.find(
-		({apiVersion, kind}) => !kinds.some(served => served.apiVersion === apiVersion && served.kind === kind),
-	);
+): ManifestObject | undefined => objects.find(object => !kinds.some(served => isSameKindVersion(served, object)));
 
 /** Helm's error for a manifest that uses a removed API (identical in 3.22.0 and 4.3.1). */
 const formatManifestBuildError = (

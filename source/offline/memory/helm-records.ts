@@ -6,7 +6,7 @@ import {decodeRecord} from '../../release/record/decode-record.ts';
 import {rewriteJson, toGoJson} from '../../release/record/edit-json.ts';
 import {encodeRelease} from '../../release/record/encode.ts';
 import type {Clock} from '../../shared/clock.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import {omitKeys, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {MemoryRecordStorage, RecordWrite, RecordWriteResult} from './storage.ts';
 
 export type ReleaseName = {readonly driver: RecordWrite['driver']; readonly namespace: string; readonly name: string};
@@ -17,20 +17,17 @@ export type SimulatedRelease = {readonly object: StoredObject; readonly release:
 /** Limits the decompressed size of a record. Real records are far smaller. */
 const decodeLimits = {maxBytes: 64 * 1024 * 1024};
 
-const systemLabels = new Set(['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt']);
+const systemLabels = ['name', 'owner', 'status', 'version', 'createdAt', 'modifiedAt'];
 
 /**
  * Helm 3's release struct has no `apply_method` field, so it drops the key from every record it writes (verified with
  * 3.22.0 on a record written by 4.3.1).
  */
-const removeApplyMethod = (json: string): string => {
-	const {apply_method: _, ...body} = JSON.parse(json) as Readonly<Record<string, JsonValue>>;
-	return toGoJson(body);
-};
+const removeApplyMethod = (json: string): string => toGoJson(omitKeys(JSON.parse(json) as Mapping, ['apply_method']));
 
 /** Returns the user-defined labels, without the system labels that Helm sets on each write. */
 export const getCustomLabels = (object: StoredObject): Readonly<Record<string, string>> =>
-	Object.fromEntries(Object.entries(object.labels).filter(([label]) => !systemLabels.has(label)));
+	omitKeys(object.labels, systemLabels);
 
 /**
  * Reads and writes the records of one release like Helm's storage drivers (`pkg/storage/driver/{secrets,cfgmaps}.go`).
@@ -147,10 +144,7 @@ export const runHooks = async (event: string, body: string, context: HookContext
 		);
 	let json = body;
 	const setLastRun = (index: number, lastRun: JsonValue): void => {
-		const {hooks} = JSON.parse(json) as {readonly hooks: ReadonlyArray<Readonly<Record<string, JsonValue>>>};
-		json = setReleaseFields(json, {
-			hooks: hooks.map((hook, position) => (position === index ? {...hook, last_run: lastRun} : hook)),
-		});
+		json = setReleaseFields(json, {[`hooks.${index}.last_run`]: lastRun});
 	};
 
 	for (const {index} of ordered) {

@@ -6,18 +6,12 @@ import {
 	type ManifestObject,
 } from '../../manifest/objects.ts';
 import {blocksHelmBuild, splitManifest} from '../../manifest/split.ts';
-import {findUnservedResource, type HelmSimulation} from './helm-deploy.ts';
+import {findUnservedResource, type DeployRequest, type HelmSimulation} from './helm-deploy.ts';
 import {createReleaseRecords, getCustomLabels, runHooks, setReleaseFields, type ReleaseName} from './helm-records.ts';
 import {deleteObject, formatServerTimestamp} from './objects.ts';
 
-export type SimulatedUninstallRequest = ReleaseName & {
-	readonly keepHistory: boolean;
-	readonly hooks: boolean;
-	readonly dryRun: boolean;
-	readonly description: string | null;
-	/** How long to wait for the resources to be deleted, in milliseconds. Null means no wait. */
-	readonly wait: number | null;
-};
+export type SimulatedUninstallRequest = ReleaseName &
+	Pick<DeployRequest, 'hooks' | 'dryRun' | 'description' | 'wait'> & {readonly keepHistory: boolean};
 
 /** Helm's output and the message that it prints after `Error: ` (null on success), or the signal that terminated it. */
 type SimulatedUninstallResult =
@@ -74,25 +68,16 @@ const deleteManifestResources = (
 		deleteObject(live, object, {time: formatServerTimestamp(clock.now())});
 	}
 
-	return {
-		deleted,
-		lines: [
-			...(kept.length === 0
-				? []
-				: [
-						'These resources were kept due to the resource policy:',
-						...kept.map(({kind, name}) => `[${kind}] ${name}`),
-						'',
-					]),
-			...(notOwned.length === 0
-				? []
-				: [
-						`${notOwned.length} resource(s) were not deleted because they are not owned by this release:`,
-						...notOwned.map(({kind, name}) => `[${kind}] ${name}`),
-						'',
-					]),
-		],
-	};
+	const listUnder = (heading: string, listed: readonly ManifestObject[]): readonly string[] =>
+		listed.length === 0 ? [] : [heading, ...listed.map(({kind, name}) => `[${kind}] ${name}`), ''];
+	const lines = [
+		...listUnder('These resources were kept due to the resource policy:', kept),
+		...listUnder(
+			`${notOwned.length} resource(s) were not deleted because they are not owned by this release:`,
+			notOwned,
+		),
+	];
+	return {deleted, lines};
 };
 
 /**
@@ -169,14 +154,9 @@ export const simulateUninstall = async (
 		return {signal: 'SIGINT'};
 	}
 
-	const errors: string[] = [];
-	if (request.wait !== null && deletion.deleted.some(object => live.get(object) !== null)) {
+	const timesOut = request.wait !== null && deletion.deleted.some(object => live.get(object) !== null);
+	if (timesOut) {
 		await clock.sleep(request.wait, signal);
-		if (signal.aborted) {
-			return {signal: 'SIGINT'};
-		}
-
-		errors.push('context deadline exceeded');
 	}
 
 	json = await runHooks('post-delete', json, hookContext);
@@ -196,10 +176,7 @@ export const simulateUninstall = async (
 		purge();
 	}
 
-	return errors.length === 0
-		? {lines: [...deletion.lines, successMessage], error: null}
-		: failUninstall(
-				`uninstallation completed with ${errors.length} error(s): ${errors.join('; ')}`,
-				deletion.lines,
-			);
+	return timesOut
+		? failUninstall('uninstallation completed with 1 error(s): context deadline exceeded', deletion.lines)
+		: {lines: [...deletion.lines, successMessage], error: null};
 };

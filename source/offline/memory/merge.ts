@@ -1,33 +1,24 @@
+import {helmManager} from '../../drift/managed-fields/managers.ts';
 import type {ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
-import {getListType, inferListTypes, isAtomicMap} from '../../drift/merge-keys.ts';
+import {getListType, isAtomicMap} from '../../drift/merge-keys.ts';
 import {equivalenceNormalizers} from '../../drift/normalize/registry.ts';
-import {emptyDriftClusterContext, type NormalizerContext} from '../../drift/normalizer.ts';
-import type {SchemaContext} from '../../drift/walk.ts';
-import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import {emptyDriftClusterContext} from '../../drift/normalizer.ts';
+import {getSchemaContext, type SchemaContext} from '../../drift/walk.ts';
+import {serverMetadataKeys} from '../../kubernetes/object-metadata.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {alignByListType, alignByPosition} from '../../shared/diff/align-lists.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField, lookupSegment, type FieldPath, type FieldPathSegment} from '../../shared/field-path.ts';
 import {
-	asMapping,
 	getChildMapping,
 	getOwnField,
-	getStringField,
 	isEmptyMapping,
 	isList,
 	isMapping,
+	omitKeys,
 	type JsonValue,
 	type Mapping,
 } from '../../shared/json.ts';
-
-const readOnlyMetadataKeys = new Set([
-	'uid',
-	'resourceVersion',
-	'generation',
-	'creationTimestamp',
-	'deletionTimestamp',
-	'selfLink',
-	'managedFields',
-]);
 
 /** Removes `status` and server-managed metadata, which an apply cannot set. */
 export const stripReadOnlyFields = (document: JsonValue): JsonValue => {
@@ -36,27 +27,16 @@ export const stripReadOnlyFields = (document: JsonValue): JsonValue => {
 	}
 
 	const {status: _, ...rest} = document;
-	return {
-		...rest,
-		metadata: Object.fromEntries(
-			Object.entries(getChildMapping(document, 'metadata')).filter(([key]) => !readOnlyMetadataKeys.has(key)),
-		),
-	};
+	return {...rest, metadata: omitKeys(getChildMapping(document, 'metadata'), serverMetadataKeys)};
 };
 
 export type MergeSchema = SchemaContext & {readonly apiVersion: string};
 
 /** Identifies the resource's kind for schema lookups, with the list types inferred from its `managedFields`. */
-export const getMergeSchema = (object: JsonValue, entries: readonly ManagedFieldsEntry[]): MergeSchema => {
-	const value = asMapping(object);
-	const apiVersion = getStringField(value, 'apiVersion') ?? '';
-	return {
-		apiVersion,
-		group: getApiGroup(apiVersion),
-		kind: getStringField(value, 'kind') ?? '',
-		proven: inferListTypes(entries),
-	};
-};
+export const getMergeSchema = (object: JsonValue, entries: readonly ManagedFieldsEntry[]): MergeSchema => ({
+	...getSchemaContext(object, entries),
+	apiVersion: getLiveObjectName(object).apiVersion,
+});
 
 /** The live and desired values, with the schema and field managers that determine how they merge. */
 type MergeInput = {
@@ -85,15 +65,13 @@ const withoutNulls = (value: JsonValue): JsonValue =>
  * Creates a recursive merge function that uses the drift normalizers to predict how the API server stores each value.
  */
 const createMerger = ({have: live, want: desired, environment: schema, managers}: MergeInput) => {
-	const {group, kind, apiVersion, proven} = schema;
-	const context: Omit<NormalizerContext, 'storedParent' | 'liveParent' | 'shape'> = {
-		group,
-		apiVersion,
-		kind,
+	const {group, kind, proven} = schema;
+	const context = {
+		...schema,
 		desired,
 		live,
 		managers,
-		releaseManager: 'helm',
+		releaseManager: helmManager,
 		clusterContext: emptyDriftClusterContext,
 	};
 
@@ -118,48 +96,27 @@ const createMerger = ({have: live, want: desired, environment: schema, managers}
 		isPart,
 	});
 
-	/** Keys that the server would fill in again after the mapping is replaced. */
-	const findDefaultedKeys = (have: Mapping, want: Mapping, position: MergePosition): readonly string[] =>
-		Object.keys(have).filter(
-			key =>
-				getOwnField(want, key) === null &&
-				((Object.hasOwn(want, key) && have[key] === '') ||
-					isEquivalent({change: 'added', before: null, after: have[key]!}, descend(position, key), [
-						want,
-						have,
-					])),
-		);
-
 	const mergeMappings = (have: Mapping, want: Mapping, position: MergePosition): JsonValue => {
 		const isAtomic = position.isPart || isAtomicMap(group, kind, position.shape);
-		const defaultedKeys = new Set(findDefaultedKeys(have, want, position));
+		const parents = [want, have] as const;
+
+		/** Whether the server would fill in the key again after the mapping is replaced. */
+		const isDefaulted = (key: string): boolean =>
+			getOwnField(want, key) === null &&
+			((Object.hasOwn(want, key) && have[key] === '') ||
+				isEquivalent({change: 'added', before: null, after: have[key]!}, descend(position, key), parents));
+		const isDropped = (key: string): boolean =>
+			!Object.hasOwn(have, key) &&
+			isEquivalent({change: 'removed', before: want[key]!, after: null}, descend(position, key), parents);
+		const mergeKey = (key: string): JsonValue =>
+			mergeIntoLive(getOwnField(have, key), want[key]!, {...descend(position, key), isPart: isAtomic}, parents);
+
 		// An explicit null acts like a key omitted from an atomic mapping: the server applies its default.
-		const keptKeys = Object.keys(have).filter(
-			key => defaultedKeys.has(key) || (!isAtomic && !Object.hasOwn(want, key)),
-		);
-		const desiredKeys = Object.keys(want).filter(
-			key =>
-				want[key] !== null &&
-				(Object.hasOwn(have, key) ||
-					!isEquivalent({change: 'removed', before: want[key]!, after: null}, descend(position, key), [
-						want,
-						have,
-					])),
-		);
+		const keptKeys = Object.keys(have).filter(key => isDefaulted(key) || (!isAtomic && !Object.hasOwn(want, key)));
+		const desiredKeys = Object.keys(want).filter(key => want[key] !== null && !isDropped(key));
 		return Object.fromEntries([
 			...keptKeys.map(key => [key, have[key]!] as const),
-			...desiredKeys.map(
-				key =>
-					[
-						key,
-						mergeIntoLive(
-							getOwnField(have, key),
-							want[key]!,
-							{...descend(position, key), isPart: isAtomic},
-							[want, have],
-						),
-					] as const,
-			),
+			...desiredKeys.map(key => [key, mergeKey(key)] as const),
 		]);
 	};
 

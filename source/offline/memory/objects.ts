@@ -6,21 +6,25 @@ import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, isNamespaced} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
-import {getChildMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
+import {asMapping, getChildMapping, isJsonEqual, type JsonValue, type Mapping} from '../../shared/json.ts';
+import {findMaxOrNull} from '../../shared/time.ts';
 import type {ScenarioResource} from '../scenario.ts';
 
 /**
  * Generates deterministic uids and resourceVersions, so that screenshots and tests are reproducible.
  *
- * Uids are formatted as version 4 UUIDs, like the API server's. The resourceVersion is one counter that increases with
- * every write.
+ * Uids are formatted as version 4 UUIDs, like the API server's. The resourceVersion is one counter that continues from
+ * `objects` and increases with every write.
  */
 export const createIdentifierGenerator = (
 	seed: string,
-	highestResourceVersion: number,
+	objects: Iterable<{readonly resourceVersion: string | null} | null>,
 ): {readonly uid: () => string; readonly resourceVersion: () => string} => {
 	let uidCount = 0;
-	let version = highestResourceVersion;
+	let version = Math.max(
+		1000,
+		findMaxOrNull(Array.from(objects, object => Number(object?.resourceVersion)).filter(Number.isSafeInteger)) ?? 0,
+	);
 	return {
 		uid() {
 			uidCount += 1;
@@ -44,21 +48,7 @@ export const createIdentifierGenerator = (
 export const formatServerTimestamp = (milliseconds: number): string =>
 	new Date(milliseconds).toISOString().replace(/\.\d+Z$/u, 'Z');
 
-/** Returns the highest numeric resourceVersion, from which the in-memory cluster continues counting. */
-export const highestResourceVersion = (objects: Iterable<{readonly resourceVersion: string | null}>): number => {
-	let newest = 1000;
-	for (const {resourceVersion} of objects) {
-		const version = Number(resourceVersion ?? 0);
-		newest = Number.isSafeInteger(version) && version > newest ? version : newest;
-	}
-
-	return newest;
-};
-
 export type LiveObjects = {
-	/**
-	 * Resolves the namespace. Namespaced resources default to the session's namespace; cluster-scoped ones get null.
-	 */
 	/** Returns the full resource, or null if it does not exist. */
 	readonly get: (target: ObjectName) => JsonValue;
 	/** Returns all resources in insertion order. */
@@ -69,11 +59,7 @@ export type LiveObjects = {
 };
 
 /** The generation counts spec changes. Resources in the core API group have none, except for Pods. */
-const computeGeneration = (
-	target: ObjectName,
-	before: JsonValue,
-	after: JsonValue,
-): Readonly<Record<string, JsonValue>> => {
+const computeGeneration = (target: ObjectName, before: JsonValue, after: JsonValue): Mapping => {
 	const {generation = null} = getChildMapping(before, 'metadata');
 	if (before === null) {
 		return getApiGroup(target.apiVersion) !== '' && Object.keys(getChildMapping(after, 'spec')).length > 0
@@ -100,14 +86,12 @@ export const createLiveObjects = (
 	const objectsByKey = new Map<string, ScenarioResource>(
 		recorded.map(object => {
 			const {apiVersion, kind, value} = object;
-			return [getKey(object), {...object, value: {apiVersion, kind, ...(isMapping(value) && value)}}];
+			return [getKey(object), {...object, value: {apiVersion, kind, ...asMapping(value)}}];
 		}),
 	);
 	const {uid, resourceVersion} = createIdentifierGenerator(
 		'object',
-		highestResourceVersion(
-			objectsByKey.values().map(({value}) => parseLiveObjectMetadata(value) ?? {resourceVersion: null}),
-		),
+		objectsByKey.values().map(({value}) => parseLiveObjectMetadata(value)),
 	);
 	return {
 		get: target => objectsByKey.get(getKey(target))?.value ?? null,
@@ -126,7 +110,7 @@ export const createLiveObjects = (
 				namespace: resolvedNamespace,
 				name,
 				value: {
-					...(isMapping(value) && value),
+					...asMapping(value),
 					metadata: {
 						...getChildMapping(value, 'metadata'),
 						name,
@@ -177,15 +161,14 @@ export const deleteObject = (
 
 	if (listThirdPartyFinalizers(value).length > 0) {
 		live.write(target, {
-			...(isMapping(value) && value),
+			...asMapping(value),
 			metadata: {deletionTimestamp: time, deletionGracePeriodSeconds: 0, ...getChildMapping(value, 'metadata')},
 		});
 		return;
 	}
 
 	live.remove(target);
-	const dependents = isOrphaning ? [] : listDependents(live, value);
-	for (const other of dependents) {
+	for (const other of isOrphaning ? [] : listDependents(live, value)) {
 		deleteObject(live, other, {time});
 	}
 };

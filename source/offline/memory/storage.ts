@@ -1,5 +1,6 @@
 import {Buffer} from 'node:buffer';
 import {
+	describeStoredObject,
 	recordKindsByDriver,
 	triageFieldManager,
 	type StorageDriver,
@@ -7,6 +8,7 @@ import {
 	type StoredRecord,
 } from '../../kubernetes/object-metadata.ts';
 import {isRecordInScope} from '../../release/history/identity.ts';
+import {releaseSecretType} from '../../release/record/storage-object.ts';
 import type {
 	ReleaseRecordFilter,
 	ReleaseRecordListing,
@@ -14,9 +16,9 @@ import type {
 	ReleaseStore,
 } from '../../release/storage/types.ts';
 import type {Clock} from '../../shared/clock.ts';
-import type {AsyncTask, TaskUpdate} from '../../shared/progress.ts';
+import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
-import {createIdentifierGenerator, formatServerTimestamp, highestResourceVersion} from './objects.ts';
+import {createIdentifierGenerator, formatServerTimestamp} from './objects.ts';
 
 /** The `fieldsV1` set that the API server records for a release record's field manager. */
 const buildRecordFieldsV1 = (object: StoredObject): unknown => ({
@@ -102,7 +104,7 @@ const meetsPrecondition = (object: StoredObject, precondition: Precondition | un
 export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clock: Clock): MemoryRecordStorage => {
 	const {uid, resourceVersion} = createIdentifierGenerator(
 		'record',
-		highestResourceVersion(recorded.map(({object}) => object)),
+		recorded.map(({object}) => object),
 	);
 	const recordsByKey = new Map<string, StoredRecord>();
 	for (const record of recorded) {
@@ -125,7 +127,7 @@ export const createMemoryRecordStorage = (recorded: readonly StoredRecord[], clo
 			name: write.name,
 			uid: previous?.uid ?? uid(),
 			resourceVersion: resourceVersion(),
-			type: write.driver === 'secret' ? 'helm.sh/release.v1' : null,
+			type: write.driver === 'secret' ? releaseSecretType : null,
 			labels: write.labels,
 			annotations: write.annotations ?? {},
 			createdAt: previous === null ? now : previous.createdAt,
@@ -197,10 +199,7 @@ export const createMemoryReleaseStore = (records: MemoryRecordStorage, clock: Cl
 			.all()
 			.map(({object}) => object)
 			.filter(object => isRecordInScope(object, scope));
-		yield {
-			kind: 'partial',
-			value: buildListing(objects.filter(({labels}) => labels['status'] !== 'superseded')),
-		} satisfies TaskUpdate<ReleaseRecordListing>;
+		yield {kind: 'partial', value: buildListing(objects.filter(({labels}) => labels['status'] !== 'superseded'))};
 		return signal.aborted
 			? fail('interrupted', 'Listing release records was interrupted.')
 			: ok(buildListing(objects));
@@ -215,20 +214,16 @@ export const createMemoryReleaseStore = (records: MemoryRecordStorage, clock: Cl
 
 			const record = records.get(object);
 			return record === null || (object.uid !== null && record.object.uid !== object.uid)
-				? fail(
-						'not-found',
-						`${object.kind} ${object.name} in ${object.namespace ?? 'no namespace'} no longer exists.`,
-						'Reload the release.',
-					)
+				? fail('not-found', `${describeStoredObject(object)} no longer exists.`, 'Reload the release.')
 				: ok(record);
 		},
 	};
 };
 
-const failRecordChanged = ({kind, name, namespace}: StoredObject, status: number): ReturnType<typeof fail> =>
+const failRecordChanged = (object: StoredObject, status: number): ReturnType<typeof fail> =>
 	fail(
 		'moved',
-		`${kind} ${name} in ${namespace ?? 'no namespace'} was ${status === 404 ? 'deleted' : 'modified'} after it was read.`,
+		`${describeStoredObject(object)} was ${status === 404 ? 'deleted' : 'modified'} after it was read.`,
 		'Nothing was written. Reload the release and review the new plan.',
 	);
 

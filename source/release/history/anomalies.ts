@@ -8,7 +8,7 @@ import {
 } from '../../shared/format.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isHelm2Record} from '../record/storage-object.ts';
-import type {RecordSummary} from './draft.ts';
+import {createAnomaly, formatAnomalySubject, type RecordSummary} from './draft.ts';
 import {
 	findDuplicateRevisions,
 	findImpossibleTransitions,
@@ -63,22 +63,12 @@ const findRestoredRecords = (summaries: readonly RecordSummary[]): readonly Anom
 	}
 
 	const revisions = getRevisionNumbers(withCreationTime.filter(summary => restored.has(summary)));
-	return revisions.length === 0
-		? []
-		: [
-				{
-					code: 'restored-copy',
-					revisions,
-					message:
-						`${capitalize(formatRevisionList(revisions))} ${revisions.length === 1 ? 'was' : 'were'} ` +
-						'restored or copied: the creation order does not match the deployment order. ' +
-						'Ages are measured from the restore.',
-				},
-			];
+	const message =
+		`${capitalize(formatRevisionList(revisions))} ${revisions.length === 1 ? 'was' : 'were'} ` +
+		'restored or copied: the creation order does not match the deployment order. ' +
+		'Ages are measured from the restore.';
+	return revisions.length === 0 ? [] : [{code: 'restored-copy', revisions, message}];
 };
-
-const formatAnomalySubject = ({record, revision}: RecordSummary): string =>
-	capitalize(formatRecordLabel(revision, record.object.name));
 
 const isUndecodable = ({record}: RecordSummary): boolean =>
 	record.decoded !== null && !record.decoded.ok && !isHelm2Record(record.object);
@@ -93,19 +83,15 @@ const findUndecodableRecords = (summaries: readonly RecordSummary[]): readonly A
 	const newest = nonTillerRecords[0];
 	return nonTillerRecords.filter(isUndecodable).map(summary => {
 		const errorMessage = summary.record.decoded?.decodeError?.message ?? 'it cannot be decoded.';
-		return summary === newest
-			? {
-					code: 'newest-undecodable' as const,
-					revisions: getRevisionNumbers([summary]),
-					message:
-						`${formatAnomalySubject(summary)} (the latest) cannot be read: ` +
-						`${errorMessage} Helm skips it and treats an older revision as the latest.`,
-				}
-			: {
-					code: 'undecodable' as const,
-					revisions: getRevisionNumbers([summary]),
-					message: `${formatAnomalySubject(summary)} cannot be read: ${errorMessage} Helm skips it.`,
-				};
+		const subject = formatAnomalySubject(summary);
+		const [code, message] =
+			summary === newest
+				? ([
+						'newest-undecodable',
+						`${subject} (the latest) cannot be read: ${errorMessage} Helm skips it and treats an older revision as the latest.`,
+					] as const)
+				: (['undecodable', `${subject} cannot be read: ${errorMessage} Helm skips it.`] as const);
+		return createAnomaly(code, [summary], message);
 	});
 };
 
@@ -190,19 +176,12 @@ const findRevisionGaps = (
 		missing.push(...Array.from({length: count}, (_, offset) => previous.revision! + 1 + offset));
 	}
 
-	return missing.length === 0
-		? []
-		: [
-				{
-					code: 'gap',
-					revisions: missing.toSorted((a, b) => b - a),
-					message:
-						`${capitalize(formatRevisionList(missing))} ${missing.length === 1 ? 'is' : 'are'} missing ` +
-						`between revisions ${getRevisionNumbers(numbered).at(-1)} and ` +
-						`${getRevisionNumbers(numbered)[0]} (deleted manually or lost). ` +
-						'Helm cannot roll back to a missing revision; nothing else is affected.',
-				},
-			];
+	const message =
+		`${capitalize(formatRevisionList(missing))} ${missing.length === 1 ? 'is' : 'are'} missing ` +
+		`between revisions ${getRevisionNumbers(numbered).at(-1)} and ` +
+		`${getRevisionNumbers(numbered)[0]} (deleted manually or lost). ` +
+		'Helm cannot roll back to a missing revision; nothing else is affected.';
+	return missing.length === 0 ? [] : [{code: 'gap', revisions: missing.toSorted((a, b) => b - a), message}];
 };
 
 /** The API server's limit on the data in one Secret or ConfigMap. It applies to the encoded payload. */
@@ -240,18 +219,13 @@ const findRecordsNearSizeLimit = (summaries: readonly RecordSummary[]): readonly
 
 	const percentUsed = Math.floor((100 * getPayloadSize(largest)) / maxRecordBytes);
 	const parts = joinWithAnd(describeLargestParts(largest.record));
-	return [
-		{
-			code: 'size-near-limit',
-			revisions: getRevisionNumbers(found),
-			message:
-				`${capitalize(formatRevisionList(getRevisionNumbers(found)))} ${found.length === 1 ? 'is' : 'are'} ` +
-				`near the record size limit of ${maxRecordBytes} bytes: ` +
-				`${formatRecordLabel(largest.revision, largest.record.object.name)} uses ` +
-				`${percentUsed}%${percentUsed >= 100 * sizeWarningRatios[0]! ? ', and the next one may not fit' : ''}.` +
-				(parts === '' ? '' : ` Largest parts, uncompressed: ${parts}.`),
-		},
-	];
+	const message =
+		`${capitalize(formatRevisionList(getRevisionNumbers(found)))} ${found.length === 1 ? 'is' : 'are'} ` +
+		`near the record size limit of ${maxRecordBytes} bytes: ` +
+		`${formatRecordLabel(largest.revision, largest.record.object.name)} uses ` +
+		`${percentUsed}%${percentUsed >= 100 * sizeWarningRatios[0]! ? ', and the next one may not fit' : ''}.` +
+		(parts === '' ? '' : ` Largest parts, uncompressed: ${parts}.`);
+	return [createAnomaly('size-near-limit', found, message)];
 };
 
 /** Returns the anomalies in a release history, most serious first. `summaries` must be sorted newest first. */

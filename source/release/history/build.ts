@@ -1,6 +1,6 @@
 import {findMaxOrNull, formatApiTimestamp, parseTimestamp} from '../../shared/time.ts';
 import {findAnomalies} from './anomalies.ts';
-import {getCompletionStates, sortRecordsNewestFirst, summarizeRecord, type RecordSummary} from './draft.ts';
+import {compareRecordsNewestFirst, getCompletionStates, summarizeRecord, type RecordSummary} from './draft.ts';
 import {findSeparateTargetNamespace} from './identity.ts';
 import {isPending} from './status.ts';
 import type {History, ReleaseRecord, ReleaseReference, Revision} from './types.ts';
@@ -132,7 +132,9 @@ const buildRevision = (summaries: readonly RecordSummary[], index: number, compl
  * with their errors. If bodies are not loaded, labels are used and `complete` is false. Never throws.
  */
 export const buildHistory = (reference: ReleaseReference, records: readonly ReleaseRecord[]): History => {
-	const summaries = sortRecordsNewestFirst(records.map(record => summarizeRecord(record, reference.name)));
+	const summaries = records
+		.map(record => summarizeRecord(record, reference.name))
+		.toSorted(compareRecordsNewestFirst);
 	const completed = getCompletionStates(summaries);
 	const visibleToHelm = summaries.filter(summary => summary.read);
 	const targetNamespace = summaries.map(({record}) => findSeparateTargetNamespace(record)).find(Boolean);

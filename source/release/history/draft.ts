@@ -1,9 +1,9 @@
 import {getRecordCacheKey} from '../../kubernetes/object-metadata.ts';
-import {chainComparisons, compareText} from '../../shared/format.ts';
+import {capitalize, chainComparisons, compareText, formatRecordLabel, getRevisionNumbers} from '../../shared/format.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {getLabelStatus, getRecordRevision, isVisibleToHelm} from './identity.ts';
 import {parseDescription, unfinishedDescriptionKinds, type DescriptionKind, type ParsedDescription} from './status.ts';
-import type {ReleaseRecord} from './types.ts';
+import type {Anomaly, AnomalyCode, ReleaseRecord} from './types.ts';
 import {getLastFieldManager} from './writers.ts';
 
 export type CompletionFacts = {
@@ -89,7 +89,8 @@ export const summarizeRecord = (record: ReleaseRecord, releaseName: string): Rec
 	};
 };
 
-const compareRecordsNewestFirst = (a: RecordSummary, b: RecordSummary): number =>
+/** Records without a revision come last. Among duplicates, the record that Helm can read comes first. */
+export const compareRecordsNewestFirst = (a: RecordSummary, b: RecordSummary): number =>
 	chainComparisons(
 		(b.revision ?? -1) - (a.revision ?? -1),
 		Number(b.read) - Number(a.read),
@@ -98,10 +99,15 @@ const compareRecordsNewestFirst = (a: RecordSummary, b: RecordSummary): number =
 		compareText(getRecordCacheKey(a.record.object), getRecordCacheKey(b.record.object)),
 	);
 
-/** Records without a revision come last. Among duplicates, the record that Helm can read comes first. */
-export const sortRecordsNewestFirst = (summaries: readonly RecordSummary[]): readonly RecordSummary[] =>
-	[...summaries].toSorted(compareRecordsNewestFirst);
-
 /** Returns whether each revision completed. `summaries` must be sorted newest first. */
 export const getCompletionStates = (summaries: readonly RecordSummary[]): ReadonlyArray<boolean | null> =>
 	summaries.map((summary, index) => didRevisionComplete(summary, summaries[index - 1] ?? null));
+
+export const createAnomaly = (code: AnomalyCode, summaries: readonly RecordSummary[], message: string): Anomaly => ({
+	code,
+	revisions: getRevisionNumbers(summaries),
+	message,
+});
+
+export const formatAnomalySubject = ({record, revision}: RecordSummary): string =>
+	capitalize(formatRecordLabel(revision, record.object.name));

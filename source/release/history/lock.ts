@@ -150,22 +150,15 @@ const describeLockSignals = (
 
 /** Explains how to resolve an inconclusive verdict. */
 const describeUnknownLockAge = ({now}: LockInput, createdAt: number | null): string =>
-	createdAt === null || now === null
-		? "The lock's age is unknown without its creation time. " +
-			'Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.'
-		: "The lock's age is unknown without the current server time. " +
-			'Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.';
+	`The lock's age is unknown without ${createdAt === null || now === null ? 'its creation' : 'the current server'} time. ` +
+	'Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.';
 
 const describeSkippedNewerRecord = (history: History, last: Revision): readonly string[] => {
-	const [newest] = history.revisions;
-	return newest === undefined ||
-		newest === last ||
-		newest.revision === null ||
-		last.revision === null ||
-		newest.revision <= last.revision
+	const newest = history.revisions[0]?.revision ?? 0;
+	return newest <= (last.revision ?? Infinity)
 		? []
 		: [
-				`Helm does not read the record of revision ${newest.revision}, so revision ${last.revision} ` +
+				`Helm does not read the record of revision ${newest}, so revision ${last.revision} ` +
 					'counts as the latest and locks the release.',
 			];
 };

@@ -1,16 +1,16 @@
+import {compact} from '../../shared/compact.ts';
 import {
 	capitalize,
 	formatNumberRanges,
-	formatRecordLabel,
 	formatRevisionList,
 	getRevisionNumbers,
 	joinWithAnd,
 } from '../../shared/format.ts';
 import {isHelm2Record} from '../record/storage-object.ts';
 import type {RecordMismatch} from '../record/types.ts';
-import type {RecordSummary} from './draft.ts';
+import {createAnomaly, formatAnomalySubject, type RecordSummary} from './draft.ts';
 import {filterLocationMismatches} from './identity.ts';
-import {isPending, isReleaseStatus} from './status.ts';
+import {isPending, isReleaseStatus, type DescriptionKind} from './status.ts';
 import {
 	findReachableStatuses,
 	getInitialTransition,
@@ -37,22 +37,17 @@ export const findMultipleDeployedRevisions = (summaries: readonly RecordSummary[
 	const labeledDeployed = found
 		.filter(({labelStatus}) => labelStatus === 'deployed')
 		.map(({revision}) => revision ?? -1);
-	return [
-		{
-			code: 'several-deployed',
-			revisions: getRevisionNumbers(found),
-			message: [
-				`${capitalize(formatRevisionList(getRevisionNumbers(found)))} are marked deployed at the same time.`,
-				...mismatched.map(
-					({revision, labelStatus, status}) =>
-						`Revision ${revision}: label ${labelStatus ?? 'none'}, body ${status ?? 'none'}.`,
-				),
-				labeledDeployed.length === 0
-					? 'None is labeled deployed, so Helm finds no deployed revision.'
-					: `Helm treats revision ${Math.max(...labeledDeployed)} as deployed.`,
-			].join(' '),
-		},
-	];
+	const message = [
+		`${capitalize(formatRevisionList(getRevisionNumbers(found)))} are marked deployed at the same time.`,
+		...mismatched.map(
+			({revision, labelStatus, status}) =>
+				`Revision ${revision}: label ${labelStatus ?? 'none'}, body ${status ?? 'none'}.`,
+		),
+		labeledDeployed.length === 0
+			? 'None is labeled deployed, so Helm finds no deployed revision.'
+			: `Helm treats revision ${Math.max(...labeledDeployed)} as deployed.`,
+	].join(' ');
+	return [createAnomaly('several-deployed', found, message)];
 };
 
 const explainsMissingDeployedRevision = (status: string | null): boolean =>
@@ -78,18 +73,13 @@ export const findMissingDeployedRevision = (summaries: readonly RecordSummary[])
 		return [];
 	}
 
-	return [
-		{
-			code: 'none-deployed',
-			revisions: getRevisionNumbers([newest]),
-			message:
-				newest.status === 'superseded'
-					? `No revision is deployed. Revision ${newest.revision}, the latest that Helm can read, is ` +
-						'superseded, but its successor is missing.'
-					: `No revision is deployed, and the status of revision ${newest.revision} ` +
-						`(${newest.status ?? 'none'}) does not explain why.`,
-		},
-	];
+	const message =
+		newest.status === 'superseded'
+			? `No revision is deployed. Revision ${newest.revision}, the latest that Helm can read, is ` +
+				'superseded, but its successor is missing.'
+			: `No revision is deployed, and the status of revision ${newest.revision} ` +
+				`(${newest.status ?? 'none'}) does not explain why.`;
+	return [createAnomaly('none-deployed', [newest], message)];
 };
 
 /**
@@ -100,31 +90,17 @@ export const findUnfinishedUninstalls = (summaries: readonly RecordSummary[]): r
 	const visibleToHelm = summaries.filter(summary => summary.read);
 	const found = visibleToHelm.filter(({status}) => status === 'uninstalling');
 	const older = found.filter(summary => summary !== visibleToHelm[0]);
-	return [
-		...(found.length > older.length
-			? [
-					{
-						code: 'uninstalling-left-behind' as const,
-						revisions: getRevisionNumbers([visibleToHelm[0]!]),
-						message:
-							`Revision ${visibleToHelm[0]!.revision} is uninstalling: ` +
-							'the uninstall is still running, or was interrupted and left resources behind.',
-					},
-				]
-			: []),
-		...(older.length === 0
-			? []
-			: [
-					{
-						code: 'uninstalling-left-behind' as const,
-						revisions: getRevisionNumbers(older),
-						message:
-							`${capitalize(formatRevisionList(getRevisionNumbers(older)))} ` +
-							`${older.length === 1 ? 'is' : 'are'} still marked uninstalling after an interrupted ` +
-							'uninstall. Deleted resources were recreated only if a newer revision includes them.',
-					},
-				]),
-	];
+	const newestMessage =
+		`Revision ${visibleToHelm[0]?.revision} is uninstalling: ` +
+		'the uninstall is still running, or was interrupted and left resources behind.';
+	const olderMessage =
+		`${capitalize(formatRevisionList(getRevisionNumbers(older)))} ` +
+		`${older.length === 1 ? 'is' : 'are'} still marked uninstalling after an interrupted ` +
+		'uninstall. Deleted resources were recreated only if a newer revision includes them.';
+	return compact([
+		found.length > older.length && createAnomaly('uninstalling-left-behind', [visibleToHelm[0]!], newestMessage),
+		older.length > 0 && createAnomaly('uninstalling-left-behind', older, olderMessage),
+	]);
 };
 
 export const findDuplicateRevisions = (summaries: readonly RecordSummary[]): readonly Anomaly[] => {
@@ -144,37 +120,21 @@ export const findDuplicateRevisions = (summaries: readonly RecordSummary[]): rea
 		}));
 };
 
-const createTransitionAnomaly = (summary: RecordSummary, message: string): Anomaly => ({
-	code: 'impossible-transition',
-	revisions: getRevisionNumbers([summary]),
-	message,
-});
+const reportTransition = (summary: RecordSummary, message: string): readonly Anomaly[] => [
+	createAnomaly('impossible-transition', [summary], message),
+];
+
+const descriptionKindsByOperation: ReadonlyArray<readonly [ReleaseOperation, readonly DescriptionKind[]]> = [
+	['install', ['install-underway', 'install-complete']],
+	['upgrade', ['upgrade-preparing', 'upgrade-complete', 'upgrade-failed']],
+	['rollback', ['rollback-to', 'rollback-failed']],
+];
 
 /** Infers the operation that created a revision from its status or description. */
-const inferRevisionOperation = ({status, parsed: parsedDescription}: RecordSummary): ReleaseOperation | null => {
-	if (
-		status === 'pending-install' ||
-		parsedDescription.kind === 'install-underway' ||
-		parsedDescription.kind === 'install-complete'
-	) {
-		return 'install';
-	}
-
-	if (
-		status === 'pending-upgrade' ||
-		parsedDescription.kind === 'upgrade-preparing' ||
-		parsedDescription.kind === 'upgrade-complete' ||
-		parsedDescription.kind === 'upgrade-failed'
-	) {
-		return 'upgrade';
-	}
-
-	return status === 'pending-rollback' ||
-		parsedDescription.kind === 'rollback-to' ||
-		parsedDescription.kind === 'rollback-failed'
-		? 'rollback'
-		: null;
-};
+const inferRevisionOperation = ({status, parsed: {kind}}: RecordSummary): ReleaseOperation | null =>
+	descriptionKindsByOperation.find(
+		([operation, kinds]) => status === `pending-${operation}` || kinds.includes(kind),
+	)?.[0] ?? null;
 
 const operationPreconditionMessages: Readonly<Record<string, string>> = {
 	install: 'Helm only installs a release that is new, failed or uninstalled',
@@ -192,13 +152,11 @@ const checkPreviousStatus = (summary: RecordSummary, previous: RecordSummary | u
 	if (summary.revision === 1) {
 		return allowedStatuses.includes(null) || operation === 'install'
 			? []
-			: [
-					createTransitionAnomaly(
-						summary,
-						`Revision 1 was created by ${operation === 'upgrade' ? 'an upgrade' : 'a rollback'}, ` +
-							'which requires an earlier revision. A record was edited or renamed.',
-					),
-				];
+			: reportTransition(
+					summary,
+					`Revision 1 was created by ${operation === 'upgrade' ? 'an upgrade' : 'a rollback'}, ` +
+						'which requires an earlier revision. A record was edited or renamed.',
+				);
 	}
 
 	if (previous?.revision !== summary.revision - 1 || !previous.read || !isReleaseStatus(previous.status)) {
@@ -207,41 +165,35 @@ const checkPreviousStatus = (summary: RecordSummary, previous: RecordSummary | u
 
 	return findReachableStatuses(allowedStatuses.filter(status => status !== null)).has(previous.status)
 		? []
-		: [
-				createTransitionAnomaly(
-					summary,
-					`Revision ${summary.revision} was created by an ${operation} after revision ` +
-						`${previous.revision}, which is ${previous.status}, but ` +
-						`${operationPreconditionMessages[operation ?? ''] ?? 'Helm does not allow that'}. ` +
-						'One of the two records was edited or restored.',
-				),
-			];
+		: reportTransition(
+				summary,
+				`Revision ${summary.revision} was created by an ${operation} after revision ` +
+					`${previous.revision}, which is ${previous.status}, but ` +
+					`${operationPreconditionMessages[operation ?? ''] ?? 'Helm does not allow that'}. ` +
+					'One of the two records was edited or restored.',
+			);
 };
 
 /** A rollback always targets an older revision. */
 const checkRollbackTargetIsOlder = (summary: RecordSummary): readonly Anomaly[] =>
 	summary.rollbackTo !== null && summary.revision !== null && summary.rollbackTo >= summary.revision
-		? [
-				createTransitionAnomaly(
-					summary,
-					`Revision ${summary.revision} is a rollback to revision ${summary.rollbackTo}, which is ` +
-						'not older. Its number or description was edited.',
-				),
-			]
+		? reportTransition(
+				summary,
+				`Revision ${summary.revision} is a rollback to revision ${summary.rollbackTo}, which is ` +
+					'not older. Its number or description was edited.',
+			)
 		: [];
 
 /** Detects a combination of status and description that Helm never writes. */
 const checkStatusMatchesDescription = (summary: RecordSummary): readonly Anomaly[] =>
 	summary.bodyRead && isReleaseStatus(summary.status) && !isReachableRecordState(summary.status, summary.parsed.kind)
-		? [
-				createTransitionAnomaly(
-					summary,
-					`Revision ${summary.revision ?? summary.record.object.name} is ${summary.status}, which ` +
-						'does not match its description: ' +
-						`${JSON.stringify(summary.description?.split('\n')[0]?.slice(0, 80) ?? '')}. ` +
-						'Its status was changed outside Helm.',
-				),
-			]
+		? reportTransition(
+				summary,
+				`Revision ${summary.revision ?? summary.record.object.name} is ${summary.status}, which ` +
+					'does not match its description: ' +
+					`${JSON.stringify(summary.description?.split('\n')[0]?.slice(0, 80) ?? '')}. ` +
+					'Its status was changed outside Helm.',
+			)
 		: [];
 
 /**
@@ -261,14 +213,12 @@ const checkDeployedWasSuperseded = (
 					.findLast(summary => summary.status === 'superseded' && completed.get(summary) === true);
 	return newer === undefined
 		? []
-		: [
-				createTransitionAnomaly(
-					summaries[deployedIndex]!,
-					`Revision ${summaries[deployedIndex]!.revision} is still deployed, although revision ` +
-						`${newer.revision} succeeded later and should have superseded it. ` +
-						'Two clients ran concurrently, or a record was edited.',
-				),
-			];
+		: reportTransition(
+				summaries[deployedIndex]!,
+				`Revision ${summaries[deployedIndex]!.revision} is still deployed, although revision ` +
+					`${newer.revision} succeeded later and should have superseded it. ` +
+					'Two clients ran concurrently, or a record was edited.',
+			);
 };
 
 /**
@@ -314,45 +264,28 @@ const describeMismatchImpact = (fields: ReadonlySet<string>): string =>
  */
 export const findLabelMismatches = (summaries: readonly RecordSummary[]): readonly Anomaly[] =>
 	summaries.flatMap(summary => {
-		const {record, revision} = summary;
-		const subject = capitalize(formatRecordLabel(revision, record.object.name));
+		const {record} = summary;
+		const subject = formatAnomalySubject(summary);
 		if (!isHelm2Record(record.object) && record.object.labels['owner'] !== 'helm') {
-			return [
-				{
-					code: 'label-mismatch' as const,
-					revisions: getRevisionNumbers([summary]),
-					message: `${subject} has no owner=helm label, so Helm ignores it.`,
-				},
-			];
+			const message = `${subject} has no owner=helm label, so Helm ignores it.`;
+			return [createAnomaly('label-mismatch', [summary], message)];
 		}
 
 		const missing = ['name', 'status'].filter(label => record.object.labels[label] === undefined);
 		if (!isHelm2Record(record.object) && missing.length > 0) {
-			return [
-				{
-					code: 'label-mismatch' as const,
-					revisions: getRevisionNumbers([summary]),
-					message:
-						`${subject} has no ${missing.join(' or ')} label, so Helm cannot find it ` +
-						`${missing.includes('name') ? 'as part of this release' : 'when it looks for the deployed revision'}.`,
-				},
-			];
+			const message =
+				`${subject} has no ${missing.join(' or ')} label, so Helm cannot find it ` +
+				`${missing.includes('name') ? 'as part of this release' : 'when it looks for the deployed revision'}.`;
+			return [createAnomaly('label-mismatch', [summary], message)];
 		}
 
 		const mismatches = (record.decoded?.mismatches ?? []).filter(
 			({body, label}) => label !== null && label !== body,
 		);
-		return mismatches.length === 0
-			? []
-			: [
-					{
-						code: 'label-mismatch' as const,
-						revisions: getRevisionNumbers([summary]),
-						message:
-							`${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.` +
-							describeMismatchImpact(new Set(mismatches.map(({field}) => field))),
-					},
-				];
+		const message =
+			`${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.` +
+			describeMismatchImpact(new Set(mismatches.map(({field}) => field)));
+		return mismatches.length === 0 ? [] : [createAnomaly('label-mismatch', [summary], message)];
 	});
 
 /**
@@ -362,17 +295,10 @@ export const findLabelMismatches = (summaries: readonly RecordSummary[]): readon
 export const findMisplacedRecords = (summaries: readonly RecordSummary[]): readonly Anomaly[] =>
 	summaries.flatMap(summary => {
 		const mismatches = filterLocationMismatches(summary.record.decoded?.mismatches ?? []);
-		return mismatches.length === 0
-			? []
-			: [
-					{
-						code: 'elsewhere' as const,
-						revisions: getRevisionNumbers([summary]),
-						message:
-							`${capitalize(formatRecordLabel(summary.revision, summary.record.object.name))} was ` +
-							'moved or copied: ' +
-							`${mismatches.map(({field, body, object}) => `${field} is ${quoteInBackticks(object!)} in its metadata but ${quoteInBackticks(body!)} in its body`).join('; ')}. ` +
-							'Helm would apply its manifest in the namespace where the record is now stored.',
-					},
-				];
+		const message =
+			`${formatAnomalySubject(summary)} was ` +
+			'moved or copied: ' +
+			`${mismatches.map(({field, body, object}) => `${field} is ${quoteInBackticks(object!)} in its metadata but ${quoteInBackticks(body!)} in its body`).join('; ')}. ` +
+			'Helm would apply its manifest in the namespace where the record is now stored.';
+		return mismatches.length === 0 ? [] : [createAnomaly('elsewhere', [summary], message)];
 	});

@@ -1,4 +1,4 @@
-import type {ReleaseStatus} from './types.ts';
+import {releaseStatuses, type ReleaseStatus} from './types.ts';
 
 /**
  * Classifies the descriptions written by Helm (`pkg/action`), Flux, helm-mapkubeapis and this tool. A successful
@@ -77,19 +77,6 @@ export const unfinishedDescriptionKinds: readonly DescriptionKind[] = [
 	'deleting',
 	'unlocked-by-flux',
 	'marked-failed',
-];
-
-/** In lifecycle order (`pkg/release/status.go` in Helm 3, `pkg/release/common/status.go` in Helm 4). */
-export const releaseStatuses: readonly ReleaseStatus[] = [
-	'unknown',
-	'pending-install',
-	'pending-upgrade',
-	'pending-rollback',
-	'deployed',
-	'superseded',
-	'failed',
-	'uninstalling',
-	'uninstalled',
 ];
 
 /** Includes `unknown`, although Helm only uses it in memory and never stores it. */

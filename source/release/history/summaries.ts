@@ -1,7 +1,8 @@
 import type {StorageDriver, StoredObject} from '../../kubernetes/object-metadata.ts';
+import {compact} from '../../shared/compact.ts';
 import {chainComparisons, compareText, formatNumberRanges} from '../../shared/format.ts';
 import {formatApiTimestamp, parseTimestamp} from '../../shared/time.ts';
-import {isHelm2Record, parseRecordName} from '../record/storage-object.ts';
+import {isHelm2Record, parseRecordName, releaseSecretType} from '../record/storage-object.ts';
 import {
 	getLabelStatus,
 	getRecordReleaseName,
@@ -24,72 +25,48 @@ type ReleaseRecordGroup = {
 
 type ReleaseRowError = ReleaseRow['errors'][number];
 
-const createReleaseRowError = (code: string, message: string): ReleaseRowError => ({code, message});
-
-/** Helm 3 and 4 set this type on their Secrets but ignore it when reading. */
-const expectedSecretType = 'helm.sh/release.v1';
+const createRowError = (code: string, message: string): ReleaseRowError => ({code, message});
 
 const findRecordMetadataErrors = (object: StoredObject, isBodyLoaded: boolean): readonly ReleaseRowError[] => {
 	const {name, version, owner} = object.labels;
 	const parsed = parseRecordName(object.name);
 	const status = getLabelStatus(object);
 	// If the body is loaded, the decoder has already compared it with the labels and object name.
-	const labelErrors =
-		parsed === null || isBodyLoaded
-			? []
-			: [
-					...(name !== undefined && name !== parsed.release
-						? [createReleaseRowError('label-mismatch', `label name=${name} does not match ${object.name}`)]
-						: []),
-					...(version !== undefined && version !== String(parsed.revision)
-						? [
-								createReleaseRowError(
-									'label-mismatch',
-									`label version=${version} does not match ${object.name}`,
-								),
-							]
-						: []),
-				];
-	return [
-		...(parsed === null
-			? [createReleaseRowError('foreign-name', `${object.name} is not a valid release record name`)]
-			: []),
-		...(object.type !== null && object.type !== expectedSecretType
-			? [createReleaseRowError('foreign-type', `type ${object.type} instead of ${expectedSecretType}`)]
-			: []),
-		...(owner === 'helm'
-			? []
-			: [createReleaseRowError('label-mismatch', 'missing owner=helm label: Helm ignores this record')]),
-		...(name === undefined
-			? [createReleaseRowError('label-mismatch', 'missing name label: Helm cannot find this record')]
-			: []),
-		...labelErrors,
-		...(status === null ? [createReleaseRowError('unknown-status', 'missing status label')] : []),
-		...(status !== null && (!isReleaseStatus(status) || status === 'unknown')
-			? [createReleaseRowError('unknown-status', `status ${status} is not a valid Helm status`)]
-			: []),
-	];
+	const comparesLabels = parsed !== null && !isBodyLoaded;
+	return compact([
+		parsed === null && createRowError('foreign-name', `${object.name} is not a valid release record name`),
+		object.type !== null &&
+			object.type !== releaseSecretType &&
+			createRowError('foreign-type', `type ${object.type} instead of ${releaseSecretType}`),
+		owner !== 'helm' && createRowError('label-mismatch', 'missing owner=helm label: Helm ignores this record'),
+		name === undefined && createRowError('label-mismatch', 'missing name label: Helm cannot find this record'),
+		comparesLabels &&
+			name !== undefined &&
+			name !== parsed.release &&
+			createRowError('label-mismatch', `label name=${name} does not match ${object.name}`),
+		comparesLabels &&
+			version !== undefined &&
+			version !== String(parsed.revision) &&
+			createRowError('label-mismatch', `label version=${version} does not match ${object.name}`),
+		status === null && createRowError('unknown-status', 'missing status label'),
+		status !== null &&
+			(!isReleaseStatus(status) || status === 'unknown') &&
+			createRowError('unknown-status', `status ${status} is not a valid Helm status`),
+	]);
 };
 
 const findRecordBodyErrors = ({decoded}: ReleaseRecord): readonly ReleaseRowError[] =>
-	decoded === null
-		? []
-		: [
-				...(decoded.decodeError === null
-					? []
-					: [createReleaseRowError(decoded.decodeError.code, decoded.decodeError.message)]),
-				...decoded.mismatches.map(({field, body, label, object}) =>
-					object !== null && body !== null && object !== body && field !== 'status'
-						? createReleaseRowError(
-								'elsewhere',
-								`${field} is ${body} in the body and ${object} in the metadata`,
-							)
-						: createReleaseRowError(
-								'label-mismatch',
-								`${field} is ${body ?? 'missing'} in the body and ${label ?? 'missing'} in the label`,
-							),
-				),
-			];
+	compact([
+		decoded?.decodeError && createRowError(decoded.decodeError.code, decoded.decodeError.message),
+		...(decoded?.mismatches ?? []).map(({field, body, label, object}) =>
+			object !== null && body !== null && object !== body && field !== 'status'
+				? createRowError('elsewhere', `${field} is ${body} in the body and ${object} in the metadata`)
+				: createRowError(
+						'label-mismatch',
+						`${field} is ${body ?? 'missing'} in the body and ${label ?? 'missing'} in the label`,
+					),
+		),
+	]);
 
 const findMultipleDeployedLabels = ({records}: ReleaseRecordGroup): readonly ReleaseRowError[] => {
 	const deployed = records
@@ -97,7 +74,7 @@ const findMultipleDeployedLabels = ({records}: ReleaseRecordGroup): readonly Rel
 		.map(({object}) => getRevisionFromMetadata(object) ?? 0);
 	return deployed.length < 2
 		? []
-		: [createReleaseRowError('several-deployed', `revisions ${formatNumberRanges(deployed)} are marked deployed`)];
+		: [createRowError('several-deployed', `revisions ${formatNumberRanges(deployed)} are marked deployed`)];
 };
 
 const deduplicateRowErrors = (errors: readonly ReleaseRowError[]): readonly ReleaseRowError[] =>
@@ -106,7 +83,7 @@ const deduplicateRowErrors = (errors: readonly ReleaseRowError[]): readonly Rele
 /** Returns the errors in the latest record, and label conflicts across all records of the release. */
 const findReleaseRowErrors = (group: ReleaseRecordGroup, newest: ReleaseRecord): readonly ReleaseRowError[] =>
 	isHelm2Record(newest.object)
-		? [createReleaseRowError('helm2', 'Helm 2 (Tiller) record: Helm 3 and 4 cannot read it')]
+		? [createRowError('helm2', 'Helm 2 (Tiller) record: Helm 3 and 4 cannot read it')]
 		: deduplicateRowErrors([
 				...findRecordBodyErrors(newest),
 				...findRecordMetadataErrors(newest.object, (newest.decoded?.release ?? null) !== null),
@@ -227,15 +204,11 @@ const findNewestRecord = (records: readonly ReleaseRecord[]): ReleaseRecord => {
 	let highest = getRecordRevision(newest) ?? -1;
 	for (const record of records) {
 		const revision = getRecordRevision(record) ?? -1;
-		if (!(
-			revision > highest ||
-			(revision === highest && (record.object.createdAt ?? '') > (newest.object.createdAt ?? ''))
-		)) {
-			continue;
+		const isLater = revision === highest && (record.object.createdAt ?? '') > (newest.object.createdAt ?? '');
+		if (revision > highest || isLater) {
+			newest = record;
+			highest = revision;
 		}
-
-		newest = record;
-		highest = revision;
 	}
 
 	return newest;

@@ -1,5 +1,5 @@
 import {isPending, type DescriptionKind} from './status.ts';
-import type {ReleaseStatus} from './types.ts';
+import {releaseStatuses, type ReleaseStatus} from './types.ts';
 
 export type ReleaseOperation = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'unlock';
 
@@ -27,16 +27,7 @@ const defineTransitions = (
 	steps: readonly TransitionStep[],
 ): readonly StatusTransition[] => steps.map(step => ({operation, description: null, over: null, ...step}));
 
-const storedStatuses: readonly ReleaseStatus[] = [
-	'deployed',
-	'superseded',
-	'failed',
-	'pending-install',
-	'pending-upgrade',
-	'pending-rollback',
-	'uninstalling',
-	'uninstalled',
-];
+const storedStatuses: readonly ReleaseStatus[] = releaseStatuses.filter(status => status !== 'unknown');
 
 const listStatusesExcept = (...excluded: readonly ReleaseStatus[]): readonly ReleaseStatus[] =>
 	storedStatuses.filter(status => !excluded.includes(status));
@@ -124,11 +115,9 @@ export const getInitialTransition = (operation: ReleaseOperation): StatusTransit
 /** The result includes the starting statuses. */
 export const findReachableStatuses = (from: readonly ReleaseStatus[]): ReadonlySet<ReleaseStatus> => {
 	const found = new Set(from);
-	let previousSize = 0;
-	while (previousSize < found.size) {
-		previousSize = found.size;
+	for (const status of found) {
 		for (const transition of statusTransitions) {
-			if (transition.from !== null && transition.to !== null && found.has(transition.from)) {
+			if (transition.from === status && transition.to !== null) {
 				found.add(transition.to);
 			}
 		}
@@ -180,8 +169,5 @@ const reachableRecordStates = findReachableRecordStates();
  * because tools that unlock releases write their own.
  */
 export const isReachableRecordState = (status: string, descriptionKind: DescriptionKind): boolean =>
-	descriptionKind === 'other' ||
-	descriptionKind === 'none' ||
-	descriptionKind === 'marked-failed' ||
-	descriptionKind === 'apis-mapped' ||
+	['other', 'none', 'marked-failed', 'apis-mapped'].includes(descriptionKind) ||
 	reachableRecordStates.has(getRecordStateKey({status, parsed: descriptionKind}));

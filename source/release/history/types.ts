@@ -1,17 +1,20 @@
-import type {StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {StorageDriver, StoredObject} from '../../kubernetes/object-metadata.ts';
 import type {DecodedRecord, DecodeError, RecordMismatch} from '../record/types.ts';
 
-/** Helm's release statuses (`pkg/release/status.go`). */
-export type ReleaseStatus =
-	| 'unknown'
-	| 'deployed'
-	| 'uninstalled'
-	| 'superseded'
-	| 'failed'
-	| 'uninstalling'
-	| 'pending-install'
-	| 'pending-upgrade'
-	| 'pending-rollback';
+/** In lifecycle order (`pkg/release/status.go` in Helm 3, `pkg/release/common/status.go` in Helm 4). */
+export const releaseStatuses = [
+	'unknown',
+	'pending-install',
+	'pending-upgrade',
+	'pending-rollback',
+	'deployed',
+	'superseded',
+	'failed',
+	'uninstalling',
+	'uninstalled',
+] as const;
+
+export type ReleaseStatus = (typeof releaseStatuses)[number];
 
 export type ReleaseRecord = {
 	readonly object: StoredObject;
@@ -26,7 +29,7 @@ export type ReleaseReference = {
 	readonly targetNamespace?: string;
 	readonly name: string;
 	readonly revision: number | null;
-	readonly driver: 'secret' | 'configmap' | 'sql';
+	readonly driver: StorageDriver;
 };
 
 export type AnomalyCode =
@@ -108,29 +111,20 @@ export type History = {
 };
 
 /** One row of the release list. `source` says whether the status comes from the label or the decoded record. */
-export type ReleaseRow = {
-	readonly namespace: string | null;
-	readonly name: string;
-	readonly driver: 'secret' | 'configmap' | 'sql';
-	readonly revision: number | null;
-	readonly status: ReleaseStatus | string | null;
-	/** The latest record's most recent managedFields or creation time. RFC 3339 in UTC. */
-	readonly updated: string | null;
-	readonly created: string | null;
-	readonly source: 'label' | 'record';
-	readonly writer: string | null;
-	readonly revisions: number;
-	readonly chart: string | null;
-	readonly chartVersion: string | null;
-	readonly appVersion: string | null;
-	readonly description: string | null;
-	readonly errors: ReadonlyArray<{readonly code: string; readonly message: string}>;
-	/** The newest earlier revision labeled deployed or superseded, if any. */
-	readonly lastGood: number | null;
-	readonly newest: ReleaseRecord;
-	/** The metadata of all the release's records. */
-	readonly objects: readonly StoredObject[];
-};
+export type ReleaseRow = Omit<ReleaseReference, 'targetNamespace'> &
+	Pick<Revision, 'status' | 'writer' | 'chart' | 'chartVersion' | 'appVersion' | 'description'> & {
+		/** The latest record's most recent managedFields or creation time. RFC 3339 in UTC. */
+		readonly updated: string | null;
+		readonly created: string | null;
+		readonly source: 'label' | 'record';
+		readonly revisions: number;
+		readonly errors: ReadonlyArray<{readonly code: string; readonly message: string}>;
+		/** The newest earlier revision labeled deployed or superseded, if any. */
+		readonly lastGood: number | null;
+		readonly newest: ReleaseRecord;
+		/** The metadata of all the release's records. */
+		readonly objects: readonly StoredObject[];
+	};
 
 /** A list row that can also stand for a Flux HelmRelease without records. */
 export type ReleaseSummary = Omit<ReleaseRow, 'newest'> & {

@@ -1,7 +1,7 @@
 /* eslint-disable no-bitwise -- needed to validate a zlib header */
 import {Buffer} from 'node:buffer';
 import type {Release} from '../../helm/types.ts';
-import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {parseStoredObject, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {ByteSpan} from '../../shared/go-json/reader.ts';
 import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
 import {isMapping, parseJson} from '../../shared/json.ts';
@@ -127,30 +127,19 @@ const inferRecordName = (release: Release | null): string =>
 		? ''
 		: `sh.helm.release.v1.${release.name}.v${release.version ?? 0}`;
 
+function describeSyntheticSecret(release: Release | null, origin: string): StoredObject {
+	const labels = release && {
+		owner: 'helm',
+		name: release.name ?? '',
+		status: release.status ?? '',
+		version: String(release.version ?? 0),
+	};
+	const metadata = {namespace: release?.namespace, name: inferRecordName(release), labels};
+	return {...parseStoredObject({metadata}, 'Secret', origin)!, hasInferredLabels: true};
+}
+
 const wrapInSyntheticSecret = (payload: BarePayload, release: Release | null, origin: string): StoredRecord => ({
-	object: {
-		driver: 'secret',
-		kind: 'Secret',
-		namespace: release?.namespace ?? null,
-		name: inferRecordName(release),
-		uid: null,
-		resourceVersion: null,
-		type: null,
-		labels:
-			release === null
-				? {}
-				: {
-						owner: 'helm',
-						name: release.name ?? '',
-						status: release.status ?? '',
-						version: String(release.version ?? 0),
-					},
-		hasInferredLabels: true,
-		annotations: {},
-		createdAt: null,
-		writers: [],
-		origin,
-	},
+	object: describeSyntheticSecret(release, origin),
 	payload: toSecretPayload(payload),
 	raw: payload.entry === 'gzip' ? toSecretPayload(payload) : Buffer.from(payload.bytes).toString(),
 });

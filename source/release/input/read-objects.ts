@@ -1,15 +1,9 @@
 import {Buffer} from 'node:buffer';
-import {
-	driversByRecordKind,
-	parseStoredObject,
-	type RecordKind,
-	type StoredObject,
-	type StoredRecord,
-} from '../../kubernetes/object-metadata.ts';
+import {parseStoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
 import {countLineBreaks} from '../../shared/format.ts';
 import {createJsonCursor, skipJsonValue, skipJsonWhitespace} from '../../shared/go-json/reader.ts';
 import {parseHelmYaml} from '../../shared/go-yaml/read.ts';
-import {getObjectField, getStringField, isApiObject, type ApiObject} from '../../shared/json.ts';
+import {getObjectField, getStringField, isApiObject, parseJson, type ApiObject} from '../../shared/json.ts';
 import {detectRecordKind, getRecordPayload} from '../record/storage-object.ts';
 
 /** An object found in a file, with its source text, its location and the kind implied by its List. */
@@ -103,14 +97,6 @@ const jsonErrorMessages = {
 	depth: 'the JSON is nested too deeply',
 } as const;
 
-const tryParseSingleJsonValue = (text: string): ParsedValue | null => {
-	try {
-		return {value: JSON.parse(text), text, line: 1};
-	} catch {
-		return null;
-	}
-};
-
 /** Returns a function that maps offsets to line numbers. It must be called with increasing offsets. */
 const createLineCounter = (bytes: Uint8Array): ((offset: number) => number) => {
 	let line = 1;
@@ -139,9 +125,9 @@ const findNextJsonValue = (bytes: Uint8Array, from: number): number => {
  * at the next line that starts with a bracket.
  */
 const readJsonValues = (text: string): ParsedValues => {
-	const singleValue = tryParseSingleJsonValue(text);
+	const singleValue = parseJson(text);
 	if (singleValue !== null) {
-		return {values: [singleValue], syntaxErrors: []};
+		return {values: [{value: singleValue, text, line: 1}], syntaxErrors: []};
 	}
 
 	const bytes = Buffer.from(text);
@@ -227,28 +213,14 @@ export type ParsedObjectDump = {
 	readonly syntaxErrors: readonly DumpParseError[];
 };
 
-/** An object without a name can still contain a release payload. It is identified by its origin instead. */
-const createUnnamedStoredObject = (kind: RecordKind, origin: string): StoredObject => ({
-	driver: driversByRecordKind[kind],
-	kind,
-	namespace: null,
-	name: '',
-	uid: null,
-	resourceVersion: null,
-	type: null,
-	labels: {},
-	annotations: {},
-	createdAt: null,
-	writers: [],
-	origin,
-});
-
 const toStoredRecord = ({value, raw, origin, kindHint}: ExtractedObject): StoredRecord | null => {
 	const kind = detectRecordKind(value, kindHint);
 	return kind === null
 		? null
 		: {
-				object: parseStoredObject(value, kind, origin) ?? createUnnamedStoredObject(kind, origin),
+				// An object without a name can still contain a release payload. It is identified by its origin instead.
+				object:
+					parseStoredObject(value, kind, origin) ?? parseStoredObject({metadata: {name: ''}}, kind, origin)!,
 				payload: getRecordPayload(value, kind),
 				raw: raw(),
 			};
@@ -274,17 +246,12 @@ const readYamlValue = (text: string): ParsedValues => {
 	}
 
 	const yaml = parseHelmYaml(text);
-	return yaml.ok
-		? {values: [{value: yaml.value, text, line: 1}], syntaxErrors: []}
-		: {
-				values: [],
-				syntaxErrors: [
-					{
-						message: yaml.isTooDeep ? 'it is nested too deeply' : `invalid YAML: ${yaml.message}`,
-						line: countLineBreaks(text.trimEnd().slice(0, yaml.offset)) + 1,
-					},
-				],
-			};
+	if (yaml.ok) {
+		return {values: [{value: yaml.value, text, line: 1}], syntaxErrors: []};
+	}
+
+	const message = yaml.isTooDeep ? 'it is nested too deeply' : `invalid YAML: ${yaml.message}`;
+	return {values: [], syntaxErrors: [{message, line: countLineBreaks(text.trimEnd().slice(0, yaml.offset)) + 1}]};
 };
 
 /** Falls back to YAML if JSON parsing fails, because flow-style YAML also starts with a bracket. */

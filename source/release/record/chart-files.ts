@@ -1,11 +1,13 @@
 import {Buffer} from 'node:buffer';
 import type {Release} from '../../helm/types.ts';
 import {getObjectList} from '../../kubernetes/object-fields.ts';
+import {compact} from '../../shared/compact.ts';
 import {
+	asList,
 	asMapping,
+	asNonEmptyString,
 	getObjectField,
 	getStringField,
-	isList,
 	parseJson,
 	truncateToDisplayDepth,
 	type ApiObject,
@@ -51,26 +53,17 @@ export type ExtractedFile = readonly [name: string, content: string | Uint8Array
 
 /** Rebuilds the chart directory. Helm does not store subcharts. */
 export const listChartFiles = (release: Release): readonly ExtractedFile[] => {
-	const {
-		metadata = null,
-		lock = null,
-		schema,
-		templates = null,
-		files = null,
-	} = asMapping(truncateToDisplayDepth(readChartObject(release) as JsonValue));
-	const stored = [templates, files].flatMap(list => (isList(list) ? list : [])).map(file => asMapping(file));
-	return [
-		...(metadata === null
-			? []
-			: [['Chart.yaml', printYaml(metadata)] as const, ['values.yaml', printYaml(release.chartValues)] as const]),
-		...(lock === null ? [] : [['Chart.lock', printYaml(lock)] as const]),
-		...(typeof schema === 'string' ? [['values.schema.json', Buffer.from(schema, 'base64')] as const] : []),
+	const chart = asMapping(truncateToDisplayDepth(readChartObject(release) as JsonValue));
+	const {metadata = null, lock = null, schema, templates, files} = chart;
+	const stored = [templates, files].flatMap(list => asList(list)).map(file => asMapping(file));
+	return compact<ExtractedFile>([
+		metadata !== null && ['Chart.yaml', printYaml(metadata)],
+		metadata !== null && ['values.yaml', printYaml(release.chartValues)],
+		lock !== null && ['Chart.lock', printYaml(lock)],
+		typeof schema === 'string' && ['values.schema.json', Buffer.from(schema, 'base64')],
 		...stored.map(
 			({name, data}) =>
-				[
-					typeof name === 'string' ? name : '',
-					Buffer.from(typeof data === 'string' ? data : '', 'base64'),
-				] as const,
+				[asNonEmptyString(name) ?? '', Buffer.from(asNonEmptyString(data) ?? '', 'base64')] as const,
 		),
-	];
+	]);
 };

@@ -3,10 +3,12 @@ import type {DecodeError, DecodeErrorCode, EncodingLayer, HelmDecodeBehavior} fr
 
 type DecodeErrorTemplate = {
 	readonly layer: EncodingLayer;
-	readonly helm: HelmDecodeBehavior;
+	/** Defaults to `skips`. */
+	readonly helm?: HelmDecodeBehavior;
 	/** A sentence without a final period, so that a detail can follow after a colon. */
 	readonly what: string;
-	readonly hint: string;
+	/** Defaults to `undecodableRecordHint`. */
+	readonly hint?: string;
 };
 
 /** Helm silently skips an undecodable record when it lists releases or revisions (verified on 3.22.0 and 4.3.1). */
@@ -23,7 +25,6 @@ const missingPayloadHint =
 const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate>> = {
 	'bad-object': {
 		layer: 'object',
-		helm: 'skips',
 		what: 'The document that contains the record is not valid YAML or JSON',
 		hint:
 			'Export the object again: `kubectl get secret NAME -o yaml`. ' +
@@ -31,73 +32,32 @@ const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate
 	},
 	'no-payload': {
 		layer: 'object',
-		helm: 'skips',
 		what: 'The object has no `release` key, so there is nothing to decode',
 		hint: missingPayloadHint,
 	},
-	'empty-payload': {layer: 'object', helm: 'skips', what: 'The `release` key is empty', hint: missingPayloadHint},
-	'bad-base64': {
-		layer: 'base64',
-		helm: 'skips',
-		what: 'The payload is not standard base64',
-		hint: undecodableRecordHint,
-	},
-	'truncated-base64': {
-		layer: 'base64',
-		helm: 'skips',
-		what: 'The base64 data is truncated in the middle of a four-character group',
-		hint: undecodableRecordHint,
-	},
-	'bad-gzip-header': {layer: 'gzip', helm: 'skips', what: 'The gzip header is damaged', hint: undecodableRecordHint},
-	'bad-deflate': {
-		layer: 'gzip',
-		helm: 'skips',
-		what: 'The gzip data cannot be decompressed',
-		hint: undecodableRecordHint,
-	},
-	'truncated-gzip': {layer: 'gzip', helm: 'skips', what: 'The gzip data is truncated', hint: undecodableRecordHint},
-	'bad-checksum': {
-		layer: 'gzip',
-		helm: 'skips',
-		what: 'The gzip checksum does not match, so the data is corrupted',
-		hint: undecodableRecordHint,
-	},
-	'bad-length': {
-		layer: 'gzip',
-		helm: 'skips',
-		what: 'The decompressed size does not match the size in the gzip trailer',
-		hint: undecodableRecordHint,
-	},
-	'trailing-bytes': {
-		layer: 'gzip',
-		helm: 'skips',
-		what: 'The gzip data is followed by extra bytes, which Helm rejects',
-		hint: undecodableRecordHint,
-	},
+	'empty-payload': {layer: 'object', what: 'The `release` key is empty', hint: missingPayloadHint},
+	'bad-base64': {layer: 'base64', what: 'The payload is not standard base64'},
+	'truncated-base64': {layer: 'base64', what: 'The base64 data is truncated in the middle of a four-character group'},
+	'bad-gzip-header': {layer: 'gzip', what: 'The gzip header is damaged'},
+	'bad-deflate': {layer: 'gzip', what: 'The gzip data cannot be decompressed'},
+	'truncated-gzip': {layer: 'gzip', what: 'The gzip data is truncated'},
+	'bad-checksum': {layer: 'gzip', what: 'The gzip checksum does not match, so the data is corrupted'},
+	'bad-length': {layer: 'gzip', what: 'The decompressed size does not match the size in the gzip trailer'},
+	'trailing-bytes': {layer: 'gzip', what: 'The gzip data is followed by extra bytes, which Helm rejects'},
 	'too-big': {
 		layer: 'gzip',
 		helm: 'reads',
 		what: 'The decompressed payload exceeds the size limit',
 		hint: 'Helm has no such limit and decompresses the whole record. If you trust it, raise the limit with `--max-decoded`.',
 	},
-	'bad-json': {
-		layer: 'json',
-		helm: 'skips',
-		what: 'The decoded payload is not valid JSON',
-		hint: undecodableRecordHint,
-	},
+	'bad-json': {layer: 'json', what: 'The decoded payload is not valid JSON'},
 	'too-deep': {
 		layer: 'json',
 		helm: 'reads',
 		what: 'The JSON is nested too deeply to display in full',
 		hint: 'Helm can decode it. Values and hooks below that depth are omitted here; the record itself is unchanged.',
 	},
-	'not-a-release': {
-		layer: 'release',
-		helm: 'skips',
-		what: 'The payload is valid JSON but not a release object',
-		hint: undecodableRecordHint,
-	},
+	'not-a-release': {layer: 'release', what: 'The payload is valid JSON but not a release object'},
 	'no-info': {
 		layer: 'release',
 		helm: 'panics',
@@ -106,12 +66,7 @@ const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate
 			'This record makes `helm history` panic, and `helm list` for the whole namespace. ' +
 			'Back it up and delete it, or restore it from a backup.',
 	},
-	'bad-field': {
-		layer: 'release',
-		helm: 'skips',
-		what: 'A release field has a value that Helm cannot decode',
-		hint: undecodableRecordHint,
-	},
+	'bad-field': {layer: 'release', what: 'A release field has a value that Helm cannot decode'},
 	'foreign-type': {
 		layer: 'object',
 		helm: 'reads',
@@ -126,7 +81,6 @@ const decodeErrorTemplates: Readonly<Record<DecodeErrorCode, DecodeErrorTemplate
 	},
 	helm2: {
 		layer: 'release',
-		helm: 'skips',
 		what: 'This is a Helm 2 (Tiller) record, whose body format is not supported',
 		hint: 'Helm 3 and Helm 4 ignore it. Its name, revision and status come from its labels.',
 	},
@@ -148,13 +102,13 @@ type DecodeErrorOverrides = {
 
 export const createDecodeError = (code: DecodeErrorCode, overrides: DecodeErrorOverrides = {}): DecodeError => {
 	const template = decodeErrorTemplates[code];
-	const hint = overrides.hint ?? template.hint;
+	const hint = overrides.hint ?? template.hint ?? undecodableRecordHint;
 	return {
 		code,
 		message: overrides.detail === undefined ? `${template.what}.` : `${template.what}: ${overrides.detail}.`,
 		layer: overrides.layer ?? template.layer,
 		offset: overrides.offset ?? null,
-		helm: overrides.helm ?? template.helm,
+		helm: overrides.helm ?? template.helm ?? 'skips',
 		hint: overrides.lead === undefined || overrides.lead === null ? hint : `${overrides.lead} ${hint}`,
 	};
 };

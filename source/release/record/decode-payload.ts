@@ -1,7 +1,9 @@
 import {Buffer} from 'node:buffer';
 import type {Hook, Release} from '../../helm/types.ts';
+import {compact} from '../../shared/compact.ts';
 import {parseJsonSpan, type ByteSpan, type JsonSyntaxError} from '../../shared/go-json/reader.ts';
 import {
+	asList,
 	asMapping,
 	isMapping,
 	maxDisplayDepth,
@@ -56,27 +58,6 @@ const toHook = (value: JsonValue): Hook | null => {
 	};
 };
 
-/** Fields for which the last duplicate key replaces earlier ones instead of merging with them. */
-const unmergedFieldPaths = [
-	'name',
-	'namespace',
-	'version',
-	'info.status',
-	'info.description',
-	'info.first_deployed',
-	'info.last_deployed',
-	'info.deleted',
-	'info.rollback_revision',
-	'apply_method',
-	'chart.metadata.name',
-	'chart.metadata.version',
-	'chart.metadata.appVersion',
-	'info.notes',
-	'hooks',
-] as const;
-
-type UnmergedFieldPath = (typeof unmergedFieldPaths)[number];
-
 /** Unlike `join`, `+` copies nothing until the result is read. */
 const concatenate = (chunks: readonly string[]): string => {
 	let text = '';
@@ -111,37 +92,30 @@ function toRelease(bytes: Uint8Array, scan: ReleaseJsonScan): Omit<Release, 'jso
 		return scan.depth > maxDisplayDepth ? truncateToDepth(value, maxDisplayDepth) : value;
 	}
 
-	const values = new Map<string, JsonValue>();
-	for (const path of unmergedFieldPaths) {
+	/** The last duplicate key replaces earlier ones instead of merging with them. */
+	function readField(path: string): JsonValue {
 		const span = scan.spans.get(path);
-		if (span !== undefined) {
-			values.set(path, parse(span));
-		}
+		return span === undefined ? null : parse(span);
 	}
 
-	const readStringField = (path: UnmergedFieldPath): string | null => toStringOrFallback(values.get(path), null);
-	const readNumberField = (path: UnmergedFieldPath): number | null => {
-		const value = values.get(path);
+	const readStringField = (path: string): string | null => toStringOrFallback(readField(path), null);
+	const readNumberField = (path: string): number | null => {
+		const value = readField(path);
 		return typeof value === 'number' && value !== 0 ? value : null;
 	};
 
 	function readMergedMapField(path: string): Mapping {
 		const last = scan.spans.get(path);
-		const mappings: Mapping[] = [];
-		for (const span of [...(scan.earlier.get(path) ?? []), ...(last === undefined ? [] : [last])]) {
-			const value = parse(span);
-			if (isMapping(value)) {
-				mappings.push(value);
-			}
-		}
-
+		const mappings = compact([...(scan.earlier.get(path) ?? []), last])
+			.map(span => parse(span))
+			.filter(value => isMapping(value));
 		return mappings.length === 1
 			? mappings[0]!
 			: Object.fromEntries(mappings.flatMap(value => Object.entries(value)));
 	}
 
 	const info = scan.spans.get('info');
-	const hooks = values.get('hooks');
+
 	return {
 		name: readStringField('name'),
 		namespace: readStringField('namespace'),
@@ -164,7 +138,7 @@ function toRelease(bytes: Uint8Array, scan: ReleaseJsonScan): Omit<Release, 'jso
 		},
 		manifest: concatenate(scan.manifestChunks),
 		notes: readStringField('info.notes'),
-		hooks: Array.isArray(hooks) ? hooks.map(toHook).filter(hook => hook !== null) : [],
+		hooks: compact(asList(readField('hooks')).map(hook => toHook(hook))),
 		config: readMergedMapField('config'),
 		chartValues: readMergedMapField('chart.values'),
 	};
@@ -298,23 +272,14 @@ const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array):
 				hint: 'The API server would reject this Secret, so the file was altered after it was exported. Export the Secret again.',
 			} as const)
 		: {};
-	const decodeError =
+	const [code, detail] =
 		reason === 'end'
-			? createDecodeError('truncated-base64', {
-					offset,
-					layer,
-					lead: likelyCause,
-					detail: `it ends after ${input.length} bytes`,
-					...outerLayerOverrides,
-				})
-			: createDecodeError('bad-base64', {
-					offset,
-					layer,
-					lead: likelyCause,
-					detail: `unexpected byte ${describeByte(input[offset] ?? 0)} at offset ${offset}`,
-					...outerLayerOverrides,
-				});
-	return {ok: false, error: decodeError};
+			? (['truncated-base64', `it ends after ${input.length} bytes`] as const)
+			: (['bad-base64', `unexpected byte ${describeByte(input[offset] ?? 0)} at offset ${offset}`] as const);
+	return {
+		ok: false,
+		error: createDecodeError(code, {offset, layer, lead: likelyCause, detail, ...outerLayerOverrides}),
+	};
 };
 
 function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLayerResult {

@@ -4,7 +4,13 @@ import type {StoredObject, StoredRecord} from '../../kubernetes/object-metadata.
 import {createDecodeError} from './decode-errors.ts';
 import {decodePayload, type DecodedPayload, type DecodeLimits} from './decode-payload.ts';
 import {isStoredByFlux} from './flux-origin.ts';
-import {isHelm2Record, parseRecordName, parseTillerName, readHelm2Metadata} from './storage-object.ts';
+import {
+	isHelm2Record,
+	parseRecordName,
+	parseTillerName,
+	readHelm2Metadata,
+	releaseSecretType,
+} from './storage-object.ts';
 import type {DecodedRecord, DecodeError, RecordMismatch} from './types.ts';
 
 type RecordFieldValues = Omit<RecordMismatch, 'field'>;
@@ -48,8 +54,6 @@ const findRecordMismatches = (object: StoredObject, release: Release | null): re
 	];
 	return fields.filter(hasConflictingValues);
 };
-
-const releaseSecretType = 'helm.sh/release.v1';
 
 const createMissingPayloadResult = (payload: string | null): DecodedPayload => ({
 	ok: false,

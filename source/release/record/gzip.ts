@@ -9,11 +9,8 @@ import {Buffer, constants} from 'node:buffer';
 import {crc32, inflateRawSync, type InflateRaw} from 'node:zlib';
 import type {DecodeErrorCode} from './types.ts';
 
-type GzipHeaderError = {readonly reason: 'header' | 'end'; readonly offset: number; readonly detail: string};
-
-type GzipHeaderResult =
-	| {readonly ok: true; readonly end: number}
-	| {readonly ok: false; readonly error: GzipHeaderError};
+/** The offset at which reading continues, or an error. */
+type GzipHeaderResult = number | GunzipError;
 
 const gzipFixedHeaderBytes = 10;
 /** Go rejects a file name or comment that is not null-terminated within this many bytes. */
@@ -24,25 +21,20 @@ const gzipHeaderFlags = {checksum: 2, extra: 4, name: 8, comment: 16};
 export const hasGzipMagic = (bytes: Uint8Array, position = 0): boolean =>
 	bytes[position] === 0x1f && bytes[position + 1] === 0x8b && bytes[position + 2] === 0x08;
 
-const rejectGzipHeader = (reason: GzipHeaderError['reason'], offset: number, detail: string): GzipHeaderResult => ({
-	ok: false,
-	error: {reason, offset, detail},
-});
-
 const skipGzipHeaderString = (bytes: Uint8Array, start: number, fieldName: string): GzipHeaderResult => {
 	const window = bytes.subarray(start, start + maxGzipHeaderStringBytes);
 	const length = window.indexOf(0);
 	if (length !== -1) {
-		return {ok: true, end: start + length + 1};
+		return start + length + 1;
 	}
 
 	return window.length < maxGzipHeaderStringBytes
-		? rejectGzipHeader('end', bytes.length, `it ends inside the ${fieldName}`)
-		: rejectGzipHeader(
-				'header',
-				start,
-				`the ${fieldName} is not terminated within ${maxGzipHeaderStringBytes} bytes`,
-			);
+		? {code: 'truncated-gzip', offset: bytes.length, detail: `it ends inside the ${fieldName}`}
+		: {
+				code: 'bad-gzip-header',
+				offset: start,
+				detail: `the ${fieldName} is not terminated within ${maxGzipHeaderStringBytes} bytes`,
+			};
 };
 
 /**
@@ -52,11 +44,11 @@ const skipGzipHeaderString = (bytes: Uint8Array, start: number, fieldName: strin
  */
 const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 	if (bytes.length - start < gzipFixedHeaderBytes) {
-		return rejectGzipHeader('end', bytes.length, 'it ends inside the header');
+		return {code: 'truncated-gzip', offset: bytes.length, detail: 'it ends inside the header'};
 	}
 
 	if (!hasGzipMagic(bytes, start)) {
-		return rejectGzipHeader('header', start, 'it does not begin with 1f 8b 08');
+		return {code: 'bad-gzip-header', offset: start, detail: 'it does not begin with 1f 8b 08'};
 	}
 
 	const flag = bytes[start + 3]!;
@@ -64,7 +56,7 @@ const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 	if ((flag & gzipHeaderFlags.extra) !== 0) {
 		position += 2 + ((bytes[position] ?? 0) | ((bytes[position + 1] ?? 0) << 8));
 		if (position > bytes.length) {
-			return rejectGzipHeader('end', bytes.length, 'it ends inside the extra field');
+			return {code: 'truncated-gzip', offset: bytes.length, detail: 'it ends inside the extra field'};
 		}
 	}
 
@@ -77,40 +69,31 @@ const readGzipHeader = (bytes: Uint8Array, start: number): GzipHeaderResult => {
 		}
 
 		const text = skipGzipHeaderString(bytes, position, fieldName);
-		if (!text.ok) {
+		if (typeof text !== 'number') {
 			return text;
 		}
 
-		position = text.end;
+		position = text;
 	}
 
 	if ((flag & gzipHeaderFlags.checksum) !== 0) {
 		if (position + 2 > bytes.length) {
-			return rejectGzipHeader('end', bytes.length, 'it ends inside the header checksum');
+			return {code: 'truncated-gzip', offset: bytes.length, detail: 'it ends inside the header checksum'};
 		}
 
 		const storedChecksum = bytes[position]! | (bytes[position + 1]! << 8);
 		if (storedChecksum !== (crc32(bytes.subarray(start, position)) & 0xff_ff)) {
-			return rejectGzipHeader('header', position, 'the header checksum does not match');
+			return {code: 'bad-gzip-header', offset: position, detail: 'the header checksum does not match'};
 		}
 
 		position += 2;
 	}
 
-	return {ok: true, end: position};
+	return position;
 };
 
 type GunzipError = {
-	readonly code: Extract<
-		DecodeErrorCode,
-		| 'bad-gzip-header'
-		| 'bad-deflate'
-		| 'truncated-gzip'
-		| 'bad-checksum'
-		| 'bad-length'
-		| 'trailing-bytes'
-		| 'too-big'
-	>;
+	readonly code: DecodeErrorCode;
 	/** Null inside deflate data, where zlib reports no position. */
 	readonly offset: number | null;
 	readonly detail: string | null;
@@ -158,12 +141,11 @@ const inflateGzipMember = (
 
 const readGzipMember = (input: Buffer, start: number, maxBytes: number): GzipMember | GunzipError => {
 	const header = readGzipHeader(input, start);
-	if (!header.ok) {
-		const {reason, offset, detail} = header.error;
-		return {code: reason === 'end' ? 'truncated-gzip' : 'bad-gzip-header', offset, detail};
+	if (typeof header !== 'number') {
+		return header;
 	}
 
-	const inflated = inflateGzipMember(input, header.end, maxBytes, start === 0);
+	const inflated = inflateGzipMember(input, header, maxBytes, start === 0);
 	if ('code' in inflated) {
 		return inflated;
 	}

@@ -28,16 +28,13 @@ export type GoType =
 /** `name` is the JSON key that Helm writes. `since` is the first Helm major version that defines the field. */
 type GoStructField = {readonly name: string; readonly shape: GoType; readonly since: 3 | 4};
 
-const defineGoScalar = (
-	kind: 'any' | 'string' | 'integer' | 'boolean' | 'bytes' | 'time' | 'time-or-empty' | 'nothing',
-): GoType => ({kind});
-const goAny = defineGoScalar('any');
-const goString = defineGoScalar('string');
-const goInt = defineGoScalar('integer');
-const goBool = defineGoScalar('boolean');
-const goBytes = defineGoScalar('bytes');
-const goTime = defineGoScalar('time');
-const goTimeOrEmpty = defineGoScalar('time-or-empty');
+const goAny: GoType = {kind: 'any'};
+const goString: GoType = {kind: 'string'};
+const goInt: GoType = {kind: 'integer'};
+const goBool: GoType = {kind: 'boolean'};
+const goBytes: GoType = {kind: 'bytes'};
+const goTime: GoType = {kind: 'time'};
+const goTimeOrEmpty: GoType = {kind: 'time-or-empty'};
 const defineGoSlice = (elementType: GoType): GoType => ({kind: 'list', of: elementType});
 const defineGoMap = (elementType: GoType): GoType => ({kind: 'map', of: elementType});
 
@@ -112,7 +109,7 @@ const chartStruct = defineGoStruct(
 );
 
 /** The elements are a Go interface type, which only null can be decoded into. */
-const goInterfaceSlice = defineGoSlice(defineGoScalar('nothing'));
+const goInterfaceSlice = defineGoSlice({kind: 'nothing'});
 
 const releaseInfoStruct = defineGoStruct(
 	{

@@ -1,11 +1,13 @@
 import {Buffer} from 'node:buffer';
 import {
 	isRecordKind,
+	parseStoredObject,
 	type RecordKind,
 	type StorageDriver,
 	type StoredObject,
+	type StoredRecord,
 } from '../../kubernetes/object-metadata.ts';
-import {getObjectField, getStringField, getStringMapField, type ApiObject} from '../../shared/json.ts';
+import {getObjectField, getStringField, getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
 import type {Helm2Metadata} from './types.ts';
 
 /** The only key in `data` that Helm reads. */
@@ -107,18 +109,21 @@ const inferRecordKind = (value: ApiObject): RecordKind =>
  */
 export const detectRecordKind = (value: ApiObject, kindHint: string | null): RecordKind | null => {
 	const kind = getStringField(value, 'kind') ?? kindHint;
-	if (isRecordKind(kind)) {
-		return hasRecordMetadata(value) || isGzipPayload(getRecordPayload(value, kind)) ? kind : null;
-	}
-
-	if (!unspecifiedKinds.has(kind)) {
-		return null;
-	}
-
-	const inferredKind = inferRecordKind(value);
-	return hasRecordMetadata(value) || isGzipPayload(getRecordPayload(value, inferredKind)) ? inferredKind : null;
+	const recordKind = isRecordKind(kind) ? kind : unspecifiedKinds.has(kind) ? inferRecordKind(value) : null;
+	return recordKind !== null && (hasRecordMetadata(value) || isGzipPayload(getRecordPayload(value, recordKind)))
+		? recordKind
+		: null;
 };
 
 /** Returns the core API resource that stores release records, for use in RBAC checks. */
 export const getStorageResource = (driver: StorageDriver): 'configmaps' | 'secrets' =>
 	driver === 'configmap' ? 'configmaps' : 'secrets';
+
+/** Helm 3 and 4 set this type on their Secrets but ignore it when reading. */
+export const releaseSecretType = 'helm.sh/release.v1';
+
+/** Extracts a release record from a parsed response whose text is `raw`. Returns null for an unexpected body. */
+export const parseRecordResponse = (value: unknown, kindHint: RecordKind, raw: string): StoredRecord | null => {
+	const object = parseStoredObject(value, kindHint);
+	return object === null || !isApiObject(value) ? null : {object, payload: getRecordPayload(value, object.kind), raw};
+};

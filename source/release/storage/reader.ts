@@ -1,14 +1,15 @@
 import {getJson} from '../../kubernetes/get.ts';
 import type {Connection} from '../../kubernetes/connection/connection.ts';
+import {failUnexpectedResponse} from '../../kubernetes/http/exchange.ts';
 import {listPages} from '../../kubernetes/list.ts';
 import {
 	compareResourceVersions,
 	parseStoredObject,
+	type RecordKind,
 	type StoredObject,
 	type StoredRecord,
 } from '../../kubernetes/object-metadata.ts';
 import {
-	buildCollectionPath,
 	buildObjectPath,
 	describeApiRequest,
 	isLabelValue,
@@ -16,11 +17,10 @@ import {
 	type ResourceCollection,
 } from '../../kubernetes/resource-path.ts';
 import {mergeGenerators} from '../../shared/concurrency.ts';
-import {isApiObject} from '../../shared/json.ts';
 import {createProgressStep, mapPartials, mapSteps, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {findMaxOrNull} from '../../shared/time.ts';
-import {getRecordPayload} from '../record/storage-object.ts';
+import {parseRecordResponse} from '../record/storage-object.ts';
 import type {ReleaseRecordListing, ReleaseStore} from './types.ts';
 
 const getStoredObjectKey = (object: StoredObject): string => object.uid ?? `${object.namespace}/${object.name}`;
@@ -47,19 +47,11 @@ const mergeRecordLists = (first: readonly StoredObject[], second: readonly Store
 	return joined;
 };
 
-type RecordStorageKind = StoredObject['kind'];
-
 /** The Secret or ConfigMap collection that stores release records. A null namespace means all namespaces. */
-export const getRecordResource = (kind: RecordStorageKind, namespace: string | null): ResourceCollection => ({
+export const getRecordResource = (kind: RecordKind, namespace: string | null): ResourceCollection => ({
 	served: {apiVersion: 'v1', kind, plural: kind === 'Secret' ? 'secrets' : 'configmaps', namespaced: true},
 	namespace,
 });
-
-/** Extracts a release record from a parsed response whose text is `raw`. Returns null for an unexpected body. */
-export const parseRecordResponse = (value: unknown, kind: RecordStorageKind, raw: string): StoredRecord | null => {
-	const object = parseStoredObject(value, kind);
-	return object === null || !isApiObject(value) ? null : {object, payload: getRecordPayload(value, kind), raw};
-};
 
 /** The combined pages of a metadata-only list. */
 type MetadataList = {
@@ -102,14 +94,13 @@ async function* listMetadata(
 	{kind, namespace, labelSelector, onHeaders}: MetadataListRequest,
 	signal: AbortSignal,
 ): AsyncGenerator<number, Result<MetadataList>, void> {
-	const resource = getRecordResource(kind, namespace);
 	const pages = listPages(
 		connection,
 		{
-			path: buildCollectionPath(resource),
+			resource: getRecordResource(kind, namespace),
 			query: {labelSelector},
 			accept: metadataListAcceptHeader,
-			asked: {...describeApiRequest(resource, 'list', null), title: `${kind}s`},
+			asked: {title: `${kind}s`},
 			pageSize: metadataPageSize,
 			ahead: true,
 			onHeaders,
@@ -163,29 +154,6 @@ const mergeRecordListings = (first: MetadataList, second: MetadataList): Release
 	serverTime: findMaxOrNull([first.serverTime, second.serverTime]),
 	others: first.others + second.others,
 });
-
-/**
- * Lists one release's records with the same labels that Helm queries, yielding progress. A name that is not a valid
- * label value has no records.
- */
-async function* listRecordsForRelease(
-	{connection, kind}: ReleaseStorageClient,
-	namespace: string | null,
-	name: string,
-	signal: AbortSignal,
-): AsyncTask<ReleaseRecordListing> {
-	if (!isLabelValue(name)) {
-		return ok(toRecordListing(emptyMetadataList));
-	}
-
-	const list = listMetadata(
-		connection,
-		{kind, namespace, labelSelector: `${helmOwnerSelector},name=${name}`, onHeaders: null},
-		signal,
-	);
-	const result = yield* mapSteps(list, count => createProgressStep('records', count));
-	return result.ok ? ok(toRecordListing(result.value)) : result;
-}
 
 /** Starts the list after `gate` resolves. */
 async function* listAfter(
@@ -262,15 +230,30 @@ async function* listAllRecords(
 /** `namespace` is the fallback for users who cannot list across all namespaces. */
 type KubernetesReleaseStoreOptions = {readonly driver: 'secret' | 'configmap'; readonly namespace: string};
 
-const listRecordsInScope = (
+/** Queries the same labels as Helm. A name that is not a valid label value has no records. */
+async function* listRecordsInScope(
 	storage: ReleaseStorageClient,
 	namespace: string | null,
 	name: string | null,
 	signal: AbortSignal,
-): AsyncTask<ReleaseRecordListing> =>
-	name === null
-		? listAllRecords(storage, namespace, signal)
-		: listRecordsForRelease(storage, namespace, name, signal);
+): AsyncTask<ReleaseRecordListing> {
+	if (name === null) {
+		return yield* listAllRecords(storage, namespace, signal);
+	}
+
+	if (!isLabelValue(name)) {
+		return ok(toRecordListing(emptyMetadataList));
+	}
+
+	const labelSelector = `${helmOwnerSelector},name=${name}`;
+	const list = listMetadata(
+		storage.connection,
+		{kind: storage.kind, namespace, labelSelector, onHeaders: null},
+		signal,
+	);
+	const result = yield* mapSteps(list, count => createProgressStep('records', count));
+	return result.ok ? ok(toRecordListing(result.value)) : result;
+}
 
 /**
  * Lists release records in all namespaces. If that is forbidden, lists the fallback namespace and includes the error in
@@ -348,11 +331,7 @@ export const createKubernetesReleaseStore = (
 			const {answer, value} = read.value;
 			const record = parseRecordResponse(value, kind, answer.text);
 			return record === null
-				? fail(
-						'server-error',
-						`The server at ${connection.server} returned an unexpected response for ${kind} ${object.name}.`,
-						'Check the server address in the kubeconfig.',
-					)
+				? failUnexpectedResponse(connection.server, `for ${kind} ${object.name}`)
 				: ok(record);
 		},
 	};

@@ -1,15 +1,20 @@
+import {parseSuccessfulResponse} from '../../kubernetes/get.ts';
 import {
-	checkDeleteResponse,
 	checkResponseStatus,
-	isWriteOutcomeUnknown,
-	markRejection,
-	resolveWriteOutcome,
+	parseDeleteResponse,
+	settleWrite,
 	type ApiRequestInfo,
 	type WriteVerifier,
 } from '../../kubernetes/http/api-errors.ts';
 import type {Connection} from '../../kubernetes/connection/connection.ts';
-import {parseJsonResponse, type ApiResponse} from '../../kubernetes/http/exchange.ts';
-import {triageFieldManager, type StoredObject, type StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {failUnexpectedResponse, type ApiResponse} from '../../kubernetes/http/exchange.ts';
+import {
+	describeStoredObject,
+	serverMetadataKeys,
+	triageFieldManager,
+	type StoredObject,
+	type StoredRecord,
+} from '../../kubernetes/object-metadata.ts';
 import {
 	buildCollectionPath,
 	buildObjectPath,
@@ -17,27 +22,13 @@ import {
 	isPathSegment,
 	type ResourceCollection,
 } from '../../kubernetes/resource-path.ts';
-import {getObjectField, isApiObject, isJsonEqual} from '../../shared/json.ts';
+import {getObjectField, isApiObject, isJsonEqual, omitKeys} from '../../shared/json.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {getRecordResource, parseRecordResponse} from './reader.ts';
+import {parseRecordResponse} from '../record/storage-object.ts';
+import {getRecordResource} from './reader.ts';
 import type {RecordContent, ReleaseRecordWriter, ReleaseStore} from './types.ts';
 
-/** Metadata that the API server sets itself, and rejects or ignores on create. */
-const serverManagedMetadataKeys: ReadonlySet<string> = new Set([
-	'uid',
-	'resourceVersion',
-	'creationTimestamp',
-	'managedFields',
-	'generation',
-	'selfLink',
-	'deletionTimestamp',
-	'deletionGracePeriodSeconds',
-]);
-
 const uncancelableRecordRead = new AbortController();
-
-const describeStoredObject = ({kind, name, namespace}: StoredObject): string =>
-	`${kind} ${name} in ${namespace ?? 'no namespace'}`;
 
 const createRecordChangedError = (object: StoredObject, change: string): ReturnType<typeof fail> =>
 	fail(
@@ -89,19 +80,14 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 		requestInfo: ApiRequestInfo,
 		object: StoredObject,
 	): Result<StoredRecord> => {
-		const apiError = checkResponseStatus(response, requestInfo, connection.server);
-		if (apiError !== null) {
-			return {ok: false, problem: apiError};
+		const parsed = parseSuccessfulResponse(response, requestInfo, connection.server);
+		if (!parsed.ok && response.status >= 300) {
+			return parsed;
 		}
 
-		const parsed = parseJsonResponse(response, connection.server);
 		const record = parsed.ok ? parseRecordResponse(parsed.value, object.kind, response.text) : null;
 		return record === null
-			? fail(
-					'server-error',
-					`The server at ${connection.server} returned an unexpected response for ${describeStoredObject(object)}.`,
-					'Check the server address in the kubeconfig.',
-				)
+			? failUnexpectedResponse(connection.server, `for ${describeStoredObject(object)}`)
 			: ok(record);
 	};
 
@@ -113,7 +99,7 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 		},
 		isAsRead: current =>
 			current.object.uid === object.uid && current.object.resourceVersion === object.resourceVersion,
-		changed: () => createRecordChangedError(object, 'was modified by another client'),
+		changed: change => createRecordChangedError(object, change),
 		unknown: 'Check the release history before you continue.',
 	});
 
@@ -147,27 +133,12 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				path: `${getRecordPath(object)}?fieldManager=${triageFieldManager}`,
 				text: JSON.stringify(body),
 			});
-			if (response.ok && response.value.status === 409) {
-				return createRecordChangedError(object, 'was modified');
-			}
-
 			const result = response.ok
 				? parseWriteResponse(response.value, describeRecordRequest('update', object), object)
 				: response;
-			if (!result.ok && result.problem.code === 'not-found') {
-				return createRecordChangedError(object, 'was deleted');
-			}
-
-			if (result.ok || !isWriteOutcomeUnknown(result.problem)) {
-				return result;
-			}
-
-			const resolved = await resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
-				current !== null && current.payload === payload && isJsonEqual(current.object.labels, labels)
-					? ok(current)
-					: null,
+			return settleWrite(createWriteVerifier(object), response, result, current =>
+				current?.payload === payload && isJsonEqual(current.object.labels, labels) ? ok(current) : null,
 			);
-			return markRejection(resolved, response);
 		},
 		async remove(object) {
 			const problem = validateRecordWrite(object);
@@ -182,30 +153,15 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				path: getRecordPath(object),
 				text: JSON.stringify(options),
 			});
-			if (response.ok && response.value.status === 409) {
-				return createRecordChangedError(object, 'was modified');
-			}
+			const parse = (answer: ApiResponse): Result<null> => {
+				const error = checkResponseStatus(answer, describeRecordRequest('delete', object), connection.server);
+				return error === null ? parseDeleteResponse(answer, connection.server) : {ok: false, problem: error};
+			};
 
-			const apiError = response.ok
-				? (checkResponseStatus(response.value, describeRecordRequest('delete', object), connection.server) ??
-					checkDeleteResponse(response.value, connection.server))
-				: response.problem;
-			if (apiError?.code === 'not-found') {
-				return createRecordChangedError(object, 'was deleted');
-			}
-
-			if (apiError === null) {
-				return ok(null);
-			}
-
-			if (!isWriteOutcomeUnknown(apiError)) {
-				return {ok: false, problem: apiError};
-			}
-
-			const resolved = await resolveWriteOutcome(createWriteVerifier(object), apiError, current =>
+			const result = response.ok ? parse(response.value) : response;
+			return settleWrite(createWriteVerifier(object), response, result, current =>
 				current === null ? ok(null) : null,
 			);
-			return markRejection(resolved, response);
 		},
 		async restore({object, payload, raw}) {
 			const value = JSON.parse(raw) as unknown;
@@ -216,36 +172,24 @@ export const createKubernetesReleaseWriter = (connection: Connection, store: Rel
 				);
 			}
 
-			const metadata = Object.fromEntries(
-				Object.entries(getObjectField(value, 'metadata') ?? {}).filter(
-					([key]) => !serverManagedMetadataKeys.has(key),
-				),
-			);
+			const metadata = omitKeys(getObjectField(value, 'metadata'), serverMetadataKeys);
 			const body = {...value, apiVersion: 'v1', kind: object.kind, metadata};
 			const response = await connection.write({
 				method: 'POST',
 				path: `${buildCollectionPath(getStoredObjectResource(object))}?fieldManager=${triageFieldManager}`,
 				text: JSON.stringify(body),
 			});
-			if (response.ok && response.value.status === 409) {
-				return createRecordChangedError(object, 'was recreated');
-			}
-
 			const result = response.ok
 				? parseWriteResponse(response.value, describeRecordRequest('create', object), object)
 				: response;
-			if (result.ok || !isWriteOutcomeUnknown(result.problem)) {
-				return result;
-			}
-
-			const resolved = await resolveWriteOutcome(createWriteVerifier(object), result.problem, current =>
+			const verifier = {...createWriteVerifier(object), describeConflict: 'was recreated'};
+			return settleWrite(verifier, response, result, (current, error) =>
 				current === null
-					? createNotRestoredError(object, result.problem)
+					? createNotRestoredError(object, error)
 					: current.payload === payload
 						? ok(current)
 						: null,
 			);
-			return markRejection(resolved, response);
 		},
 	};
 };

@@ -4,6 +4,7 @@ import type {EventRecord} from '../../health/types.ts';
 import type {Labels} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
+import {compact, type Sparse} from '../../shared/compact.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {toJsonPointer} from '../../shared/json-patch.ts';
 import {buildKubectlCommand, buildRollbackOption, buildUpgradeOption, type OptionCommand} from '../options/options.ts';
@@ -36,11 +37,6 @@ export const observe = (resource: Pick<ResourceReference, 'kind' | 'name'>, what
 
 export const quoteEvent = ({reason, message, about}: EventRecord): Evidence =>
 	createEvidence(`${reason}: ${message}`, `event on ${formatResource(about)}`);
-
-/** A list whose items may be conditional. */
-type Sparse<T> = ReadonlyArray<T | null | undefined | false>;
-
-const compact = <T>(items: Sparse<T> = []): readonly T[] => items.filter(Boolean) as T[];
 
 type CauseDetails = Partial<Omit<Cause, 'evidence' | 'fixes' | 'avoid'>> & {
 	readonly evidence?: Sparse<Evidence>;

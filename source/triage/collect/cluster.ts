@@ -2,7 +2,7 @@ import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
 import {findUnlistedResources} from '../../drift/object-state.ts';
 import {commonChartKinds} from '../../drift/related-objects.ts';
 import {getLabels} from '../../kubernetes/fields.ts';
-import {getApiGroup} from '../../kubernetes/resource-name.ts';
+import {getApiGroup, type KindVersion} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, Discovery, ListQuery, Permission, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
 import {hasLiveKeepPolicy, listManifestKinds} from '../../manifest/objects.ts';
@@ -10,7 +10,6 @@ import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
 import {readLatestManifestResources} from '../../session/served-apis.ts';
-import type {ApiVersionKind} from '../../session/stored-objects.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {mapConcurrently} from '../../shared/concurrency.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
@@ -317,7 +316,7 @@ const orphanSearchConcurrency = 8;
 const maxOrphanSearchKinds = 200;
 
 /** Kinds that charts do not normally create or that cannot be listed. */
-const isExcludedFromOrphanSearch = ({apiVersion, kind}: ApiVersionKind): boolean =>
+const isExcludedFromOrphanSearch = ({apiVersion, kind}: KindVersion): boolean =>
 	[
 		'Event',
 		'Lease',
@@ -344,14 +343,14 @@ const isExcludedFromOrphanSearch = ({apiVersion, kind}: ApiVersionKind): boolean
  * Returns one version of each kind, starting with those most common in charts. Without discovery data, returns only the
  * common kinds.
  */
-const selectKindsToSearch = (served: readonly ServedKind[] | null): readonly ApiVersionKind[] => {
-	const isServed = ({apiVersion, kind}: ApiVersionKind): boolean =>
+const selectKindsToSearch = (served: readonly ServedKind[] | null): readonly KindVersion[] => {
+	const isServed = ({apiVersion, kind}: KindVersion): boolean =>
 		served?.some(entry => entry.kind === kind && entry.apiVersion === apiVersion) ?? true;
 	const all = [
 		...commonChartKinds.filter(kind => isServed(kind)),
 		...(served ?? []).filter(kind => !isExcludedFromOrphanSearch(kind)),
 	];
-	const kinds = new Map<string, ApiVersionKind>();
+	const kinds = new Map<string, KindVersion>();
 	for (const kind of all) {
 		const key = `${getApiGroup(kind.apiVersion)}/${kind.kind}`;
 		kinds.set(key, kinds.get(key) ?? kind);
@@ -380,7 +379,7 @@ export const readOrphanedResources = async (
 
 	const served = discovery.ok ? discovery.value.kinds : null;
 	const kinds = selectKindsToSearch(served);
-	const isClusterScoped = ({apiVersion, kind}: ApiVersionKind): boolean =>
+	const isClusterScoped = ({apiVersion, kind}: KindVersion): boolean =>
 		served?.find(entry => entry.kind === kind && entry.apiVersion === apiVersion)?.namespaced === false;
 	const lists = await drainSteps(
 		mapConcurrently(

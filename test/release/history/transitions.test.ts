@@ -1,11 +1,11 @@
 import {describe, expect, it} from 'vitest';
-import {releaseStatuses} from '../../../source/release/history/status.ts';
 import {
 	findReachableStatuses,
 	getInitialTransition,
 	isReachableRecordState,
 	statusTransitions,
 } from '../../../source/release/history/transitions.ts';
+import {releaseStatuses} from '../../../source/release/history/types.ts';
 
 describe('status transitions', () => {
 	it('covers every status that Helm writes', () => {

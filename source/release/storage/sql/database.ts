@@ -1,5 +1,5 @@
-import {addAbortListener} from 'node:events';
 import {DatabaseError, Pool, type ClientConfig, type QueryResultRow} from 'pg';
+import {raceWithAbort} from '../../../shared/concurrency.ts';
 import {fail, ok, type AppErrorCode, type Result} from '../../../shared/result.ts';
 import {connectionVariable, type DatabaseSettings} from './settings.ts';
 
@@ -88,15 +88,7 @@ export const openDatabase = ({sslmode, ...config}: DatabaseSettings, timeoutSeco
 		parameters: readonly unknown[],
 		signal?: AbortSignal,
 	) =>
-		new Promise<Result<readonly Row[]>>(resolve => {
-			const listener =
-				signal &&
-				addAbortListener(signal, () => {
-					resolve(fail('interrupted', 'Interrupted.'));
-				});
-			void run<Row>(statement, parameters).then(result => {
-				listener?.[Symbol.dispose]();
-				resolve(result);
-			});
-		});
+		signal === undefined
+			? run<Row>(statement, parameters)
+			: raceWithAbort(run<Row>(statement, parameters), signal, fail('interrupted', 'Interrupted.'));
 };

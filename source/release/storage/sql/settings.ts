@@ -5,9 +5,8 @@ import {userInfo} from 'node:os';
 import path from 'node:path';
 import {checkServerIdentity} from 'node:tls';
 import type {ClientConfig} from 'pg';
+import type {Environment} from '../../../shared/directories.ts';
 import {fail, ok, type Result} from '../../../shared/result.ts';
-
-type Settings = Readonly<Record<string, string | undefined>>;
 
 export type DatabaseSettings = ClientConfig & {
 	readonly password?: string;
@@ -45,7 +44,7 @@ const failInvalid = (reason: string): ReturnType<typeof fail> =>
 		'Set it to a postgres:// URL or to key=value pairs that name one server, as you do for Helm.',
 	);
 
-const parseUrl = (text: string): Settings | null => {
+const parseUrl = (text: string): Environment | null => {
 	try {
 		const {hostname, port, username, password, pathname, searchParams} = new URL(text);
 		const host = hostname.replaceAll(/[[\]]/gu, '');
@@ -62,7 +61,7 @@ const parseUrl = (text: string): Settings | null => {
 
 const pairPattern = /(?<key>[\w.]+)\s*=\s*(?:'(?<quoted>(?:\\.|[^'\\])*)'|(?!')(?<plain>(?:\\.|[^\s\\])*))\s*/guy;
 
-const parsePairs = (text: string): Settings | null =>
+const parsePairs = (text: string): Environment | null =>
 	text.replaceAll(pairPattern, '') === ''
 		? Object.fromEntries(
 				[...text.matchAll(pairPattern)].map(({groups = {}}) => [
@@ -72,7 +71,7 @@ const parsePairs = (text: string): Settings | null =>
 			)
 		: null;
 
-const buildTlsOptions = (settings: Settings, mode: string, home: string): NonNullable<ClientConfig['ssl']> => {
+const buildTlsOptions = (settings: Environment, mode: string, home: string): NonNullable<ClientConfig['ssl']> => {
 	const read = (key: string, defaultName: string, isRequired: boolean): string | undefined => {
 		if (settings['sslinline'] === 'true') {
 			return settings[key];
@@ -100,7 +99,7 @@ const buildTlsOptions = (settings: Settings, mode: string, home: string): NonNul
 	};
 };
 
-const buildServerOptions = (settings: Settings): string =>
+const buildServerOptions = (settings: Environment): string =>
 	[
 		settings['options'] ?? [],
 		...sessionParameters.map(key =>
@@ -111,7 +110,7 @@ const buildServerOptions = (settings: Settings): string =>
 		.join(' ');
 
 /** Errors: `driver-unsupported`, also for settings under which Helm could pick a different server later. */
-export const readDatabaseSettings = (environment: Settings): Result<DatabaseSettings> => {
+export const readDatabaseSettings = (environment: Environment): Result<DatabaseSettings> => {
 	const text = environment[connectionVariable]?.trim() ?? '';
 	if (text === '' && environment['PGHOST'] === undefined) {
 		return failInvalid('is not set');
@@ -122,7 +121,7 @@ export const readDatabaseSettings = (environment: Settings): Result<DatabaseSett
 		return failInvalid('is malformed');
 	}
 
-	const settings: Settings = Object.fromEntries(
+	const settings: Environment = Object.fromEntries(
 		[
 			...Object.entries(environmentVariables).map(([key, name]) => [key, environment[name]] as const),
 			...Object.entries(parsed),
