@@ -1,4 +1,4 @@
-import type {ResourceAddress} from '../manifest/address.ts';
+import type {ObjectName} from '../kubernetes/resource-name.ts';
 import {
 	formatPathScalar,
 	lookupSegment,
@@ -124,13 +124,14 @@ export const matchesPathSegment = (
 	step: PatternSegment,
 	segment: FieldPathSegment,
 	{stored, live}: StoredAndLive,
+	liveSegment = segment,
 ): boolean => {
 	if (typeof segment === 'string') {
 		return step.kind === 'token' && step.text === segment;
 	}
 
 	const [storedList, liveList] = [asList(stored), asList(live)];
-	const [storedIndex, liveIndex] = [findIndexBySegment(stored, segment), findIndexBySegment(live, segment)];
+	const [storedIndex, liveIndex] = [findIndexBySegment(stored, segment), findIndexBySegment(live, liveSegment)];
 	if (step.kind !== 'token') {
 		return [storedList[storedIndex], liveList[liveIndex]].some(
 			item => item !== undefined && matchesItemSelector(item, step),
@@ -185,7 +186,9 @@ export const omitPattern = (value: JsonValue, [step, ...rest]: readonly PatternS
 };
 
 /** Null matches anything. An empty group is the core group; an empty namespace matches cluster-scoped resources. */
-export type IgnoreRuleTarget = Readonly<Record<keyof ResourceAddress, Glob | null>>;
+export type IgnoreRuleTarget = Readonly<Record<keyof IgnoreRuleSubject, Glob | null>>;
+
+export type IgnoreRuleSubject = Omit<ObjectName, 'apiVersion'> & {readonly group: string};
 
 /** A `drift.ignore` entry from the config file. */
 export type IgnoreRule = {
@@ -199,7 +202,7 @@ export type IgnoreRule = {
 	readonly reason: string | null;
 };
 
-export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: ResourceAddress): boolean =>
+export const matchesRuleTarget = ({target}: IgnoreRule, {group, kind, namespace, name}: IgnoreRuleSubject): boolean =>
 	matchesGlob(target.group, group) &&
 	matchesGlob(target.kind, kind) &&
 	matchesGlob(target.namespace, namespace ?? '') &&

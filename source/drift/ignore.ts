@@ -6,10 +6,10 @@ import {
 	type FieldPattern,
 	type IgnoreRule,
 	type IgnoreRules,
+	type IgnoreRuleSubject,
 	type StoredAndLive,
 } from '../config/ignore-rules.ts';
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
-import type {ResourceAddress} from '../manifest/address.ts';
 import type {FieldChange} from '../shared/diff/change.ts';
 import {lookupSegment} from '../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../shared/json.ts';
@@ -24,7 +24,7 @@ import type {DriftField, DriftReport, IgnoredDifference, IgnoreRuleUsage, Object
 type PatternOverlap = 'around' | {readonly inside: FieldPattern['steps']} | null;
 
 const getPatternOverlap = ({steps}: FieldPattern, change: DriftField, object: StoredAndLive): PatternOverlap => {
-	const {path} = change;
+	const [path, livePath] = [getSidePath(change, 'before'), getSidePath(change, 'after')];
 	let {stored, live} = object;
 	for (const [index, segment] of path.entries()) {
 		const step = steps[index];
@@ -32,12 +32,12 @@ const getPatternOverlap = ({steps}: FieldPattern, change: DriftField, object: St
 			return 'around';
 		}
 
-		if (!matchesPathSegment(step, segment, {stored, live})) {
+		if (!matchesPathSegment(step, segment, {stored, live}, livePath[index])) {
 			return null;
 		}
 
-		stored = lookupSegment(stored, getSidePath(change, 'before')[index]!)?.value ?? null;
-		live = lookupSegment(live, getSidePath(change, 'after')[index]!)?.value ?? null;
+		stored = lookupSegment(stored, segment)?.value ?? null;
+		live = lookupSegment(live, livePath[index]!)?.value ?? null;
 	}
 
 	return steps.length === path.length ? 'around' : {inside: steps.slice(path.length)};
@@ -87,7 +87,7 @@ const formatRuleLocation = ({number, line}: Pick<IgnoreRule, 'number' | 'line'>,
 	`rule ${number} in ${file ?? 'the config file'}:${line}`;
 
 /** Identifies a resource by its stored metadata, falling back to the live metadata. */
-const identifyResource = ({group, kind, desired, live}: NormalizerContext): ResourceAddress => {
+const identifyResource = ({group, kind, desired, live}: NormalizerContext): IgnoreRuleSubject => {
 	const {namespace, name} = getLiveObjectName(isMapping(desired) ? desired : live);
 	return {group, kind, namespace, name};
 };

@@ -202,7 +202,7 @@ const resolveChangedPaths = (
 
 /**
  * Yields the stored and live YAML of a resource as aligned rows, redacted and without `managedFields`. List items are
- * aligned by merge key where possible.
+ * aligned by merge key where possible. `managedFields` is long, and the report already names the relevant managers.
  *
  * The live resource must already have been registered with the redactor.
  */

@@ -1,4 +1,3 @@
-import {setImmediate} from 'node:timers/promises';
 import {findSerializedSecretData} from '../redact/dumped-objects.ts';
 import {hasGzipMagic} from '../release/record/gzip.ts';
 import type {LocalSession} from '../session/decode-file.ts';
@@ -74,6 +73,11 @@ const decodeLogText = (
 	);
 };
 
+const yieldToEventLoop = async (): Promise<void> =>
+	new Promise(resolve => {
+		setImmediate(resolve);
+	});
+
 /**
  * Registers secrets from the entire log before any of it is printed. An error can quote a value that only another line
  * identifies as secret.
@@ -91,7 +95,7 @@ async function* registerLogSecrets(
 			redactor.learn(secret);
 		}
 
-		await setImmediate();
+		await yieldToEventLoop();
 		yield offset;
 	}
 }
@@ -137,7 +141,7 @@ export async function* explainLogFile(
 		}
 
 		yield createProgressStep(`analyzing line ${step.value} of ${name}`);
-		await setImmediate();
+		await yieldToEventLoop();
 		if (signal.aborted) {
 			return fail('interrupted', `Interrupted while analyzing ${name}.`);
 		}

@@ -27,5 +27,5 @@ export const extendReason = (
 	...clauses: ReadonlyArray<string | null>
 ): Pick<HealthResult, 'headline'> & {readonly reason: string} => ({
 	reason: joinReasons(reason, ...clauses),
-	headline: headline ?? [reason, ...clauses].find(Boolean) ?? undefined,
+	headline: headline ?? (clauses.some(Boolean) ? [reason, ...clauses].find(Boolean)! : undefined),
 });

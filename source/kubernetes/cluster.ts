@@ -129,19 +129,18 @@ const fetchPermissions = async (
 	signal: AbortSignal,
 ): ReturnType<Cluster['checkAccess']> => {
 	const namespaces = new Set(queries.map(({namespace}) => namespace).filter(namespace => namespace !== null));
-	const reviews = new Map(
-		await limit.map(
-			namespaces,
-			async namespace => [namespace, await fetchNamespaceRules(connection, namespace, signal)] as const,
-		),
-	);
+	const review = async (namespace: string) =>
+		[namespace, await limit(fetchNamespaceRules, connection, namespace, signal)] as const;
+	const reviews = new Map(await Promise.all(Array.from(namespaces, review)));
 	const allowedByRules = queries.map(query => {
 		const found = query.namespace === null ? undefined : reviews.get(query.namespace);
 		const isGranted = found?.ok === true && found.value.rules.some(rule => ruleGrantsPermission(rule, query));
 		return isGranted ? true : found?.ok === true && found.value.complete ? false : null;
 	});
 	const undecided = queries.filter((_, index) => allowedByRules[index] === null).slice(0, maxAccessReviews);
-	const answers = await limit.map(undecided, async query => checkSinglePermission(connection, query, signal));
+	const answers = await Promise.all(
+		undecided.map(async query => limit(checkSinglePermission, connection, query, signal)),
+	);
 	const failed = answers.find(answer => !answer.ok);
 	return failed?.ok === false && allowedByRules.every(answer => answer === null)
 		? failed

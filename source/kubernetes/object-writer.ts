@@ -1,5 +1,6 @@
 import type {JsonValue} from '../shared/json.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import type {ApiWriteRequest, Connection} from './connection/connection.ts';
 import type {DiscoveryCache} from './discovery.ts';
 import {parseMissingPermission} from './dry-run.ts';
 import {getUid, isTerminating} from './fields.ts';
@@ -13,7 +14,7 @@ import {
 	type ApiRequestInfo,
 	type WriteVerifier,
 } from './http/api-errors.ts';
-import type {ApiWriteRequest, Connection} from './connection/connection.ts';
+
 import type {ApiResponse} from './http/exchange.ts';
 import {parseLiveObjectMetadata, triageFieldManager} from './object-metadata.ts';
 import {buildJsonPatch, getPatchState} from './object-patch.ts';

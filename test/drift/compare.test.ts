@@ -3,7 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {renderSideBySide} from '../../source/drift/side-by-side.ts';
 import type {DriftChange} from '../../source/drift/types.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
-import type {Redactor} from '../../source/redact/redactor.ts';
+import {createRedactor} from '../../source/redact/redactor.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import {compareResources, compareYaml, summarizeComparison, yaml} from './comparison.ts';
 
@@ -177,9 +177,10 @@ describe('env', () => {
 
 		const document = splitManifest(JSON.stringify(stored))[0]!;
 		const rows = [
-			...renderSideBySide({document, live, changes: changes as DriftChange[]}, {
-				json: value => value,
-			} as Redactor),
+			...renderSideBySide(
+				{document, live, changes: changes as DriftChange[]},
+				createRedactor(new Uint8Array(32)),
+			),
 		];
 		expect(rows.filter(({mark}) => mark === 'differs').map(row => [row.stored?.trim(), row.live?.trim()])).toEqual([
 			['value: old', 'value: new'],

@@ -164,6 +164,7 @@ describe('inspectHealth', () => {
 		});
 		expect(health.get('Deployment/web')).toEqual({
 			status: 'failed',
+			headline: '0 of 2 replicas are available',
 			reason: '0 of 2 replicas are available; 2 pods are failing; pod web-new-bn6g9: container web is in CrashLoopBackOff (5 restarts): its last run terminated with exit code 1 after 3 s; unlikely to become ready without intervention',
 			pods: [
 				expect.objectContaining({name: 'web-new-bn6g9', previous: true}),

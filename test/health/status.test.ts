@@ -17,7 +17,9 @@ import {
 type TestCase = readonly [what: string, object: JsonValue, status: HealthStatus, reason: string | null];
 
 const check = (_what: string, object: JsonValue, status: HealthStatus, reason: string | null): void => {
-	expect(evaluateResourceHealth(object)).toEqual({status, reason});
+	const {headline, ...health} = evaluateResourceHealth(object);
+	expect(health).toEqual({status, reason});
+	expect(headline ?? reason ?? undefined).toBe(reason?.split('; ', 1)[0]);
 };
 
 const widget = (status?: JsonObject, rest: JsonObject = {}): JsonObject =>

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import type {Release} from '../../source/helm/types.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
+import {maxInputBytes} from '../../source/release/input/parse-input.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import {decodeFile, decodeInput, type DecodedInput, type LocalSession} from '../../source/session/decode-file.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';

@@ -227,30 +227,25 @@ const listPodExclusiveGroups = (
 	desired: JsonValue,
 	live: JsonValue,
 	podSpec: FieldPath,
-): readonly ExclusiveFieldGroup[] => {
-	return [
-		...listContainerPaths(desired).flatMap(container => [
-			...['livenessProbe', 'readinessProbe', 'startupProbe'].map(probe => ({
-				around: [...container, probe],
-				members: handlerFields,
-			})),
-			...['postStart', 'preStop'].map(hook => ({
-				around: [...container, 'lifecycle', hook],
-				members: handlerFields,
-			})),
-			...listNamedItemPaths(desired, [...container, 'env']).flatMap(variable => [
-				{around: variable, members: ['value', 'valueFrom']},
-				{around: [...variable, 'valueFrom'], members: envSourceFields},
-			]),
-		]),
-		...listNamedItemPaths(desired, [...podSpec, 'volumes']).map(volume => ({
-			around: volume,
-			members: [...new Set([...listKeysAtPath(desired, volume), ...listKeysAtPath(live, volume)])].filter(
-				name => name !== 'name',
-			),
+): readonly ExclusiveFieldGroup[] => [
+	...listContainerPaths(desired).flatMap(container => [
+		...['livenessProbe', 'readinessProbe', 'startupProbe'].map(probe => ({
+			around: [...container, probe],
+			members: handlerFields,
 		})),
-	];
-};
+		...['postStart', 'preStop'].map(hook => ({around: [...container, 'lifecycle', hook], members: handlerFields})),
+		...listNamedItemPaths(desired, [...container, 'env']).flatMap(variable => [
+			{around: variable, members: ['value', 'valueFrom']},
+			{around: [...variable, 'valueFrom'], members: envSourceFields},
+		]),
+	]),
+	...listNamedItemPaths(desired, [...podSpec, 'volumes']).map(volume => ({
+		around: volume,
+		members: [...new Set([...listKeysAtPath(desired, volume), ...listKeysAtPath(live, volume)])].filter(
+			name => name !== 'name',
+		),
+	})),
+];
 
 const listExclusiveGroups = (desired: JsonValue, live: JsonValue): readonly ExclusiveFieldGroup[] => {
 	const podSpec = getPodSpecPath(desired);

@@ -123,6 +123,7 @@ const parseAuthProvider = (provider: ApiObject): AuthProvider | null => {
 	return name === null ? null : {name, config: getStringMapField(provider, 'config'), file: null};
 };
 
+/** Numbers and booleans are read as strings, so that an unquoted numeric password still works. */
 const parseUserEntry = (user: ApiObject): KubeconfigUser => ({
 	token: getNonEmptyStringField(user, 'token'),
 	tokenFile: getNonEmptyStringField(user, 'tokenFile'),

@@ -368,6 +368,10 @@ describe('unknown apply method', () => {
 
 	it('returns unknown for a rollback without a target revision', () => {
 		const {rollback} = predictAt({...buildApplyContext(stored, live), rollback: null}, 'data', 'a');
-		expect(rollback).toEqual({outcome: 'unknown', reason: 'There is no revision to roll back to.'});
+		expect(rollback).toEqual({
+			outcome: 'unknown',
+			reason: 'There is no revision to roll back to.',
+			lacksTarget: true,
+		});
 	});
 });
