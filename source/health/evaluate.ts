@@ -97,12 +97,12 @@ type RelatedHealth = {
 const describeRecoveryOutlook = ({isDefinite}: EvaluatedPod): string =>
 	isDefinite ? 'it will not recover until this is fixed' : 'unlikely to become ready without intervention';
 
-const describeWorstPod = (pods: readonly EvaluatedPod[], worst: EvaluatedPod): string => {
+const describeWorstPod = (pods: readonly EvaluatedPod[], worst: EvaluatedPod): ReadonlyArray<string | null> => {
 	const failing = pods.filter(({status}) => status === 'failed').length;
-	return (
-		`${failing > 1 ? `${failing} pods are failing; ` : ''}pod ${worst.name}` +
-		`${worst.current === false ? ' (from an older revision)' : ''}: ${worst.reason ?? ''}`
-	);
+	return [
+		failing > 1 ? `${failing} pods are failing` : null,
+		`pod ${worst.name}${worst.current === false ? ' (from an older revision)' : ''}: ${worst.reason ?? ''}`,
+	];
 };
 
 /** Deployments and ReplicaSets report a rejection in a condition that clears on recovery. Others only emit an event. */
@@ -128,7 +128,7 @@ const applyPodHealth = (object: ApiObject, baseHealth: HealthResult, pods: reado
 		return baseHealth;
 	}
 
-	const reason = extendReason(baseHealth, describeWorstPod(activePods, worst));
+	const reason = extendReason(baseHealth, ...describeWorstPod(activePods, worst));
 	if (baseHealth.status === 'failed') {
 		return {status: 'failed', ...reason};
 	}

@@ -12,7 +12,10 @@ export const describePodRejection = (rejection: {readonly reason: string; readon
 export const joinReasons = (...parts: ReadonlyArray<string | null>): string =>
 	parts.filter(part => part !== null && part !== '').join('; ');
 
-export const reportReady = (reason: string | null = null): HealthResult => ({status: 'ready', reason});
+export const reportReady = (reason: string | null = null, ...details: ReadonlyArray<string | null>): HealthResult => ({
+	status: 'ready',
+	...(reason === null ? {reason} : extendReason({reason}, ...details)),
+});
 
 export const reportProgressing = (reason: string): HealthResult => ({status: 'progressing', reason});
 

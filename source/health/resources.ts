@@ -20,14 +20,7 @@ import {
 	parseJson,
 	type ApiObject,
 } from '../shared/json.ts';
-import {
-	formatStatusReason,
-	joinReasons,
-	reportFailed,
-	reportProgressing,
-	reportReady,
-	reportUnknown,
-} from './messages.ts';
+import {formatStatusReason, reportFailed, reportProgressing, reportReady, reportUnknown} from './messages.ts';
 import type {KindEvaluator} from './types.ts';
 
 /** The backing Service has no ready pods, which a rollout can still fix. */
@@ -117,10 +110,8 @@ export const evaluatePvc: KindEvaluator = object => {
 				condition => resizeConditionTypes.has(condition.type) && hasStatus(condition, 'True'),
 			);
 			return reportReady(
-				joinReasons(
-					'it is bound',
-					...resizeConditions.map(condition => formatStatusReason(condition.type, condition)),
-				),
+				'it is bound',
+				...resizeConditions.map(condition => formatStatusReason(condition.type, condition)),
 			);
 		}
 

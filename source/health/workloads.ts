@@ -12,7 +12,6 @@ import {
 	describePodRejection,
 	extendReason,
 	formatStatusReason,
-	joinReasons,
 	reportFailed,
 	reportProgressing,
 	reportReady,
@@ -24,7 +23,7 @@ export const evaluateCronJob: KindEvaluator = object => {
 	const lastScheduleTime = getNonEmptyStringField(getResourceStatus(object), 'lastScheduleTime');
 	const summary =
 		lastScheduleTime === null ? 'no Job has been scheduled yet' : `last Job scheduled at ${lastScheduleTime}`;
-	return reportReady(getSpec(object)['suspend'] === true ? `${summary}; the CronJob is suspended` : summary);
+	return reportReady(summary, getSpec(object)['suspend'] === true ? 'the CronJob is suspended' : null);
 };
 
 /**
@@ -59,9 +58,10 @@ export const evaluateDaemonSet: KindEvaluator = object => {
 	const summary = desired === 0 ? 'no nodes are eligible to run it' : `${desired} of ${desired} pods are ready`;
 	const updated = getIntegerField(status, 'updatedNumberScheduled') ?? 0;
 	return reportReady(
+		summary,
 		isOnDelete && updated < desired
-			? `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)`
-			: summary,
+			? `${updated} updated, the rest must be deleted manually to update (OnDelete)`
+			: null,
 	);
 };
 
@@ -152,10 +152,8 @@ export const evaluateDeployment: KindEvaluator = object => {
 	const isAvailable = findConditionWithStatus(object, 'Available', 'True') !== null;
 	return isAvailable
 		? reportReady(
-				joinReasons(
-					desired === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${desired} replicas are ready`,
-					isPaused ? 'the rollout is paused' : null,
-				),
+				desired === 0 ? 'scaled to 0 replicas' : `${counts.ready} of ${desired} replicas are ready`,
+				isPaused ? 'the rollout is paused' : null,
 			)
 		: reportProgressing('the Available condition is not True yet');
 };
@@ -190,13 +188,11 @@ export const evaluateJob: KindEvaluator = object => {
 	return (getStringField(status, 'startTime') ?? '') === ''
 		? reportProgressing('the Job has not started')
 		: reportReady(
-				joinReasons(
-					`running: ${count('succeeded')} of ${completions} pods succeeded, ${count('active')} active`,
-					count('failed') === 0
-						? null
-						: `${formatCount(count('failed'), 'pod')} failed so far, and the Job stops retrying ` +
-								`after ${formatCount((getIntegerField(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`,
-				),
+				`running: ${count('succeeded')} of ${completions} pods succeeded, ${count('active')} active`,
+				count('failed') === 0
+					? null
+					: `${formatCount(count('failed'), 'pod')} failed so far, and the Job stops retrying ` +
+							`after ${formatCount((getIntegerField(spec, 'backoffLimit') ?? 6) + 1, 'failure')}`,
 			);
 };
 
@@ -257,9 +253,8 @@ export const evaluateStatefulSet: KindEvaluator = object => {
 	const isUpToDate = getStringField(status, 'currentRevision') === getStringField(status, 'updateRevision');
 	if (getStringField(strategy, 'type') === 'OnDelete') {
 		return reportReady(
-			isUpToDate
-				? summary
-				: `${summary}; ${updated} updated, the rest must be deleted manually to update (OnDelete)`,
+			summary,
+			isUpToDate ? null : `${updated} updated, the rest must be deleted manually to update (OnDelete)`,
 		);
 	}
 
@@ -269,9 +264,10 @@ export const evaluateStatefulSet: KindEvaluator = object => {
 		return updated < expectedUpdated
 			? reportProgressing(`${updated} of ${expectedUpdated} replicas are updated`)
 			: reportReady(
+					summary,
 					partition === 0 || isUpToDate
-						? summary
-						: `${summary}; ${updated} updated, the rest are held back by partition ${partition}`,
+						? null
+						: `${updated} updated, the rest are held back by partition ${partition}`,
 				);
 	}
 
