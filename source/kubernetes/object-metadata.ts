@@ -26,7 +26,7 @@ export const compareResourceVersions = (left: string | null, right: string | nul
 export type StorageDriver = 'secret' | 'configmap' | 'sql';
 
 export const recordKindsByDriver = {secret: 'Secret', configmap: 'ConfigMap', sql: 'SQLRow'} as const;
-export const driversByRecordKind = {Secret: 'secret', ConfigMap: 'configmap', SQLRow: 'sql'} as const;
+const driversByRecordKind = {Secret: 'secret', ConfigMap: 'configmap', SQLRow: 'sql'} as const;
 
 export type RecordKind = keyof typeof driversByRecordKind;
 
