@@ -29,7 +29,7 @@ const compareLiveImages = (
 ): readonly LiveImageComparison[] =>
 	objects.flatMap(({address, document, live}) => {
 		const stored = getImagesByContainer(document?.value ?? null);
-		const liveImages = stored.size === 0 ? new Map<string, string>() : getImagesByContainer(live);
+		const liveImages = getImagesByContainer(live);
 		return [...stored].map(([container, image]) => ({
 			address,
 			container,

@@ -1,11 +1,12 @@
 import {buildGraph} from '../graph/graph.ts';
 import {findFieldController} from '../graph/queries.ts';
 import {getName, textAt} from '../kubernetes/fields.ts';
-import {getApiGroup, type KindVersion} from '../kubernetes/resource-name.ts';
+import type {KindVersion} from '../kubernetes/resource-name.ts';
 import {buildListQuery} from '../kubernetes/selectors.ts';
 import type {Cluster, Discovery} from '../kubernetes/types.ts';
-import {isNamespaced} from '../manifest/address.ts';
+import {formatGroupKind, isNamespaced} from '../manifest/address.ts';
 import {toVerbatimReadFailure, type ReadFailure} from '../session/read-errors.ts';
+import {uniqueBy} from '../shared/compact.ts';
 import {isMapping, type JsonValue} from '../shared/json.ts';
 import {managedByLabel, readHelmOwnership} from './desired.ts';
 import type {DriftClusterContext} from './normalizer.ts';
@@ -40,7 +41,7 @@ export const commonChartKinds: readonly KindVersion[] = [
 
 /** Keeps the first entry for each group and kind, so the release's own API version takes priority. */
 const deduplicateKinds = (kinds: readonly KindVersion[]): readonly KindVersion[] =>
-	new Map(kinds.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind])).values().toArray();
+	uniqueBy(kinds.toReversed(), formatGroupKind);
 
 /** Relates autoscalers and other controllers to the resources that they target. */
 export const indexAutoscalers = (objects: readonly JsonValue[]): DriftClusterContext => {

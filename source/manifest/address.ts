@@ -1,5 +1,6 @@
 import {getApiGroup, type KindVersion, type ObjectName} from '../kubernetes/resource-name.ts';
 import type {ServedKind} from '../kubernetes/types.ts';
+import {uniqueBy} from '../shared/compact.ts';
 import {asList, asMapping, getChildMapping, type Mapping} from '../shared/json.ts';
 import {getManifestString} from './document.ts';
 import type {ManifestDocument} from './types.ts';
@@ -174,14 +175,12 @@ export const resolveResourceArgument = (
 	const coreMatches = groupMatches.filter(({apiVersion}) => getApiGroup(apiVersion) === '');
 	const chosen = parts.length === 0 && coreMatches.length > 0 ? coreMatches : groupMatches;
 	const name = rest.at(-1) ?? '';
-	return new Map(chosen.toReversed().map(kind => [`${getApiGroup(kind.apiVersion)}/${kind.kind}`, kind]))
-		.values()
+	return uniqueBy(chosen.toReversed(), formatGroupKind)
 		.filter(({namespaced}) => namespaced !== false || rest.length === 1)
 		.map(({apiVersion, kind, namespaced}) => ({
 			apiVersion,
 			kind,
 			namespace: namespaced === false ? null : rest.length === 2 ? rest[0]! : namespace,
 			name,
-		}))
-		.toArray();
+		}));
 };

@@ -263,17 +263,15 @@ const tokenVolumeNamePattern = /^kube-api-access-[\da-z]{5}$/u;
 
 const tokenMountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-const getItemName = (item: JsonValue): string => textAt(item, 'name') ?? '';
-
 const isTokenMount = (item: JsonValue): boolean =>
 	isMapping(item) &&
-	tokenVolumeNamePattern.test(getItemName(item)) &&
+	tokenVolumeNamePattern.test(textAt(item, 'name') ?? '') &&
 	item['mountPath'] === tokenMountPath &&
 	item['readOnly'] === true;
 
 const isTokenVolume = (item: JsonValue): boolean =>
 	isMapping(item) &&
-	tokenVolumeNamePattern.test(getItemName(item)) &&
+	tokenVolumeNamePattern.test(textAt(item, 'name') ?? '') &&
 	'projected' in item &&
 	Object.keys(item).length === 2;
 

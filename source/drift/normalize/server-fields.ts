@@ -1,3 +1,4 @@
+import {getName} from '../../kubernetes/fields.ts';
 import {assignedMetadataKeys, overwrittenMetadataKeys} from '../../kubernetes/object-metadata.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
 import {lookupField} from '../../shared/field-path.ts';
@@ -97,11 +98,8 @@ const isAllocatedField = ({after}: FieldChange, {group, kind, shape, desired}: N
 		return false;
 	}
 
-	return key === '/Namespace'
-		? shape[0] === 'metadata'
-			? after === lookupField(desired, ['metadata', 'name'])?.value
-			: isDefaultNamespaceSpec(after)
-		: true;
+	const isNamespaceDefault = shape[0] === 'metadata' ? after === getName(desired) : isDefaultNamespaceSpec(after);
+	return key !== '/Namespace' || isNamespaceDefault;
 };
 
 const controlPlaneManagers: ReadonlySet<string> = new Set([

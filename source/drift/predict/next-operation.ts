@@ -166,11 +166,13 @@ const createMethodPredictor = (
 	};
 };
 
-const createUnknownMethodPredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor => {
-	const [server, client] = [
-		createMethodPredictor('ssa', write, context),
-		createMethodPredictor('csa', write, context),
-	];
+const createOutcomePredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor => {
+	if (write.method !== null) {
+		return createMethodPredictor(write.method, write, context);
+	}
+
+	const server = createMethodPredictor('ssa', write, context);
+	const client = createMethodPredictor('csa', write, context);
 	return change => {
 		const [serverOutcome, clientOutcome] = [server(change), client(change)];
 		return serverOutcome.outcome === clientOutcome.outcome
@@ -182,11 +184,6 @@ const createUnknownMethodPredictor = (write: RevisionApply, context: ApplyContex
 				);
 	};
 };
-
-const createOutcomePredictor = (write: RevisionApply, context: ApplyContext): OutcomePredictor =>
-	write.method === null
-		? createUnknownMethodPredictor(write, context)
-		: createMethodPredictor(write.method, write, context);
 
 /**
  * Creates a function that predicts, for each difference in one resource, whether an upgrade with the same chart or a

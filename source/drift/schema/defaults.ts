@@ -26,9 +26,6 @@ const defaultForRollingUpdate =
 	({stored}: DefaultingContext): JsonValue | undefined =>
 		getStringOr(stored, 'type', rollingUpdateType) === rollingUpdateType ? value : undefined;
 
-const getDefaultCompletions = ({stored}: DefaultingContext): JsonValue | undefined =>
-	hasFieldValue(stored, 'parallelism') ? undefined : 1;
-
 /** From `defaults.go` in `pkg/apis/apps/v1`, `batch/v1` and `core/v1`. Verified on Kubernetes 1.37.2. */
 const workloadDefaults: FieldDefaults = {
 	'DeploymentSpec.replicas': 1,
@@ -55,10 +52,8 @@ const workloadDefaults: FieldDefaults = {
 	'RollingUpdateDaemonSet.maxUnavailable': 1,
 	'ReplicaSetSpec.replicas': 1,
 	'ReplicationControllerSpec.replicas': 1,
-	'ReplicationControllerSpec.selector': ({stored}) =>
-		getOwnField(asMapping(getOwnField(asMapping(getOwnField(stored, 'template')), 'metadata')), 'labels') ??
-		undefined,
-	'JobSpec.completions': getDefaultCompletions,
+	'ReplicationControllerSpec.selector': ({stored}) => lookupField(stored, ['template', 'metadata', 'labels'])?.value,
+	'JobSpec.completions': ({stored}) => (hasFieldValue(stored, 'parallelism') ? undefined : 1),
 	'JobSpec.parallelism': 1,
 	'JobSpec.backoffLimit': ({stored}) => (hasFieldValue(stored, 'backoffLimitPerIndex') ? 2_147_483_647 : 6),
 	'JobSpec.completionMode': 'NonIndexed',
@@ -185,8 +180,6 @@ const getDefaultSubjectGroup: FieldDefault = ({stored}) =>
 const getDefaultDeviceCount: FieldDefault = ({stored}) =>
 	getStringOr(stored, 'allocationMode', 'ExactCount') === 'ExactCount' ? 1 : undefined;
 
-const getDefaultListKind: FieldDefault = ({stored}) => `${getStringOr(stored, 'kind', '')}List`;
-
 /**
  * From `defaults.go` in the `admissionregistration`, `apiextensions`, `apiregistration`, `rbac`, `flowcontrol`,
  * `resource` and `scheduling` packages of Kubernetes 1.37.2.
@@ -204,7 +197,7 @@ const policyDefaults: FieldDefaults = {
 	'MatchResources.matchPolicy': 'Equivalent',
 	'MatchResources.namespaceSelector': {},
 	'MatchResources.objectSelector': {},
-	'CustomResourceDefinitionNames.listKind': getDefaultListKind,
+	'CustomResourceDefinitionNames.listKind': ({stored}) => `${getStringOr(stored, 'kind', '')}List`,
 	'CustomResourceDefinitionNames.singular': ({stored}) => getStringOr(stored, 'kind', '').toLowerCase(),
 	'CustomResourceDefinitionSpec.conversion': {strategy: 'None'},
 	'RoleRef.apiGroup': rbacApiGroup,
@@ -283,7 +276,7 @@ export const isApiDefault = (schemaNode: SchemaNode, value: JsonValue, defaultCo
 	const defaultValue =
 		schemaNode.part === 'entry'
 			? getOwnField(
-					asMapping(resolveDefault(schemaNode, getParentMapContext(defaultContext))),
+					resolveDefault(schemaNode, getParentMapContext(defaultContext)),
 					getLastPathKey(defaultContext),
 				)
 			: schemaNode.part === 'field'

@@ -37,16 +37,14 @@ export const createCredentialCache = (
 	let cached: Credential | null = null;
 	let pending: PendingCredential | null = null;
 	const start = (): PendingCredential => {
-		const controller = new AbortController();
-		const answer = (async () => {
-			const result = await fetchCredential(controller.signal);
-			if (result.ok) {
-				cached = result.value;
-			}
-
+		const stop = new AbortController();
+		const load = async (): Promise<Result<Credential>> => {
+			const result = await fetchCredential(stop.signal);
+			cached = result.ok ? result.value : cached;
 			return result;
-		})();
-		return {answer, stop: controller, waiting: 0};
+		};
+
+		return {answer: load(), stop, waiting: 0};
 	};
 
 	const wait = async (shared: PendingCredential, signal: AbortSignal): Promise<Result<Credential>> => {

@@ -85,7 +85,7 @@ export const createRestartAwareSender = (
 	 * Retries a read once if it gets a 403 but was allowed before. kube-apiserver opens its port seconds before it loads
 	 * RBAC, so a client can get that 403 after a restart without ever seeing a refused connection.
 	 */
-	const sendAcrossRestart: Send = async (request, state) => {
+	return async (request, state) => {
 		let sent = await sendWhenReady(request, state);
 		if (isWriteRequest(request)) {
 			return sent;
@@ -106,6 +106,4 @@ export const createRestartAwareSender = (
 
 		return sent;
 	};
-
-	return sendAcrossRestart;
 };

@@ -5,6 +5,7 @@ import type {ServedKind} from '../../kubernetes/types.ts';
 import {isNamespaced} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy, resolveManifestObjects, type ManifestObject} from '../../manifest/objects.ts';
 import {splitManifest} from '../../manifest/split.ts';
+import {selectRecordsToPrune} from '../../release/history/revisions.ts';
 import type {Clock} from '../../shared/clock.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {
@@ -21,7 +22,6 @@ import {
 	createReleaseRecords,
 	getCustomLabels,
 	runHooks,
-	selectReleasesToPrune,
 	setReleaseFields,
 	type ReleaseName,
 	type SimulatedRelease,
@@ -248,7 +248,8 @@ export const deployRevision = async (
 
 	const {records, live, kinds, clock, major, controllers} = simulation;
 	const release = createReleaseRecords(records, clock, request, major);
-	for (const oldest of selectReleasesToPrune(release.history(), request.historyMax)) {
+	const isDeployed = ({object}: SimulatedRelease): boolean => object.labels['status'] === 'deployed';
+	for (const oldest of selectRecordsToPrune(release.history(), request.historyMax, isDeployed)) {
 		release.remove(oldest);
 	}
 

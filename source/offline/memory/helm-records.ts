@@ -1,7 +1,6 @@
 import type {Hook, Release} from '../../helm/types.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import {matchesHelmSelector} from '../../release/history/identity.ts';
-import {selectRecordsToPrune} from '../../release/history/revisions.ts';
 import {decodeRecord} from '../../release/record/decode-record.ts';
 import {rewriteJson, toGoJson} from '../../release/record/edit-json.ts';
 import {encodeRelease} from '../../release/record/encode.ts';
@@ -113,13 +112,6 @@ export const setReleaseFields = (json: string, changes: Readonly<Record<string, 
 		json,
 		Object.entries(changes).map(([path, value]) => ({path: path.split('.'), value})),
 	);
-
-/** Selects the records that Helm deletes to stay within `--history-max` before it writes a new one. */
-export const selectReleasesToPrune = (
-	history: readonly SimulatedRelease[],
-	historyMax: number,
-): readonly SimulatedRelease[] =>
-	selectRecordsToPrune(history, historyMax, ({object}) => object.labels['status'] === 'deployed');
 
 const hookDurationMs = 1100;
 

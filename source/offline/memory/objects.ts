@@ -7,7 +7,7 @@ import type {ServedKind} from '../../kubernetes/types.ts';
 import {formatResourceAddress, isNamespaced} from '../../manifest/address.ts';
 import type {Clock} from '../../shared/clock.ts';
 import {asMapping, getChildMapping, isJsonEqual, type JsonValue, type Mapping} from '../../shared/json.ts';
-import {findMaxOrNull} from '../../shared/time.ts';
+import {findMaxOrNull, formatApiTimestamp} from '../../shared/time.ts';
 import type {ScenarioResource} from '../scenario.ts';
 
 /**
@@ -45,8 +45,7 @@ export const createIdentifierGenerator = (
 };
 
 /** Formats a time as the API server does: RFC 3339 in UTC, whole seconds. */
-export const formatServerTimestamp = (milliseconds: number): string =>
-	new Date(milliseconds).toISOString().replace(/\.\d+Z$/u, 'Z');
+export const formatServerTimestamp = (milliseconds: number): string => formatApiTimestamp(milliseconds)!;
 
 export type LiveObjects = {
 	/** Returns the full resource, or null if it does not exist. */
