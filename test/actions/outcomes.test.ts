@@ -5,6 +5,7 @@ import {planUninstall} from '../../source/actions/uninstall/collect.ts';
 import {createReleaseReport} from '../../source/report/collect.ts';
 import type {Session} from '../../source/session/types.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
+import {wording} from '../support/wording.ts';
 import {createActionFixture, getRollbackPlan, runRollbackPlan, writeAs} from './rollback/setup.ts';
 import {confirmUnlock, createUnlockFixture, liveConfigMaps, stuckRevisions, unwrapResult} from './writes/setup.ts';
 
@@ -70,8 +71,7 @@ describe('the watch after an unlock', () => {
 				},
 			}),
 		);
-		expect(facts).toContain('Revision 4 (deployed) is now the latest.');
-		expect(facts).toContain('A new deploy created revision 4 (deployed) after this action.');
+		expect(facts).toEqual(wording('revision 4'));
 		expect(await report(session)).toMatchObject({acts: [{result: 'succeeded', details: facts}]});
 	});
 
@@ -93,7 +93,7 @@ describe('the watch after an unlock', () => {
 				},
 			}),
 		);
-		expect(facts).toContain('A new deploy created revision 4 (pending-upgrade) after this action.');
+		expect(facts).toEqual(wording('revision 4', 'pending-upgrade'));
 	});
 
 	it.each([0, 2, 7])('watches for the duration of --watch-for %is without changing the digest', async watchFor => {
@@ -123,7 +123,7 @@ describe('report', () => {
 		const {result} = await runRollbackPlan({...fixture, session}, await getRollbackPlan(fixture, {to: 1}));
 		const {acts} = await report(session);
 		expect(acts).toMatchObject([{result: 'succeeded', details: unwrapResult(result).facts}]);
-		expect(acts[0]!.why).toContain('Another client created revision 3');
+		expect(acts[0]!.why).toEqual(wording('revision 3'));
 	});
 
 	it('describes an uninstalled release from the journal and the backup', async () => {

@@ -5,6 +5,7 @@ import {gzipSync} from 'node:zlib';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {parseAllDocuments, stringify} from 'yaml';
 import {getRecordingPath} from '../support/builders/recording.ts';
+import {wording} from '../support/wording.ts';
 import {createFolder} from './folder.ts';
 import {runCli} from './host.ts';
 
@@ -66,13 +67,7 @@ describe('a dump without namespaces', () => {
 	});
 
 	it('does not match another namespace', async () => {
-		expect(await run('history other/api')).toEqual({
-			code: 4,
-			json: null,
-			stderr: expect.stringContaining(
-				'The release records with this name belong to namespace payments.',
-			) as string,
-		});
+		expect(await run('history other/api')).toEqual({code: 4, json: null, stderr: wording()});
 	});
 });
 
@@ -153,12 +148,7 @@ describe('a dump with only some kinds', () => {
 		const {json} = await run('triage payments/api');
 		expect(json).toMatchObject({
 			findings: [{row: 'drift', confidence: 'likely'}],
-			unknown: expect.arrayContaining([
-				{
-					what: 'the live state of Service/api and Deployment/api: the input has no resources of those kinds',
-					verb: null,
-				},
-			]) as unknown,
+			unknown: expect.arrayContaining([{what: wording('Service/api', 'Deployment/api'), verb: null}]) as unknown,
 		});
 	});
 });
@@ -169,7 +159,7 @@ describe('a partly unreadable dump', () => {
 		folder.file('all.yaml.gz', gzipSync(stringify(records[0])).subarray(0, 20));
 		const {code, stderr} = await run('history payments/web');
 		expect(code).toBe(4);
-		expect(stderr).toContain('The release may be in a file that could not be read. all.yaml.gz');
+		expect(stderr).toEqual(wording('all.yaml.gz'));
 	});
 
 	it('suggests NAME@REVISION when the records have no labels', async () => {
@@ -206,13 +196,9 @@ describe('a dump with a terminating Deployment', () => {
 			findings: [
 				{
 					row: 'not-ready',
-					title: 'Revision 2 is deployed, but Deployment/api is not ready.',
+					title: wording('revision 2', 'Deployment/api'),
 					evidence: expect.arrayContaining([
-						expect.objectContaining({
-							what: expect.stringContaining(
-								'it is being deleted and is waiting for finalizer foregroundDeletion',
-							) as string,
-						}),
+						expect.objectContaining({what: wording('foregroundDeletion')}),
 					]) as unknown,
 				},
 				{row: 'values-changed-alone'},

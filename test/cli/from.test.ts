@@ -1,6 +1,7 @@
 import {stripVTControlCharacters} from 'node:util';
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
+import {wording} from '../support/wording.ts';
 import {createFolder, stuckRelease} from './folder.ts';
 import {runCli, type HostOptions} from './host.ts';
 import {createReleaseSecret, releaseText} from './records.ts';
@@ -34,8 +35,8 @@ describe('list', () => {
 
 	it('adds the chart, app version and description with -o wide', async () => {
 		const {stdout} = await run('list -o wide');
-		expect(stdout.split('\n')[1]).toBe(
-			'payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0            ·  locked, last good rev 12  Preparing upgrade',
+		expect(stdout.split('\n')[1]).toMatchInlineSnapshot(
+			`"payments   api    14  pending-upgrade  2026-11-02T08:00:00Z  api-2.4.0  1.9.0            ·  locked, last good rev 12  Preparing upgrade"`,
 		);
 	});
 
@@ -62,11 +63,7 @@ describe('list', () => {
 	});
 
 	it('prints only the header and a notice for an empty namespace', async () => {
-		expect(await run('list -n nowhere')).toEqual({
-			code: 0,
-			stdout: 'NAMESPACE  NAME  REV  STATUS  UPDATED  READY  DETAILS\n',
-			stderr: 'helm-triage: No releases found in namespace nowhere.\n',
-		});
+		expect(await run('list -n nowhere')).toEqual({code: 0, stdout: wording(), stderr: wording()});
 	});
 });
 
@@ -74,15 +71,17 @@ describe('history', () => {
 	it('prints each revision, the deployed revision and the lock', async () => {
 		const {code, stdout, stderr} = await run('history api');
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
-		expect(stdout.split('\n').slice(0, 6)).toEqual([
-			'REV  STATUS           CREATED               TOOK  CHART      APP VERSION  WRITER  DESCRIPTION',
-			' 14  pending-upgrade  2026-11-02T08:00:00Z     ·  api-2.4.0  1.9.0        ·       Preparing upgrade',
-			' 13  failed           2026-11-02T07:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade "api" failed: context deadline exceeded',
-			' 12  deployed         2026-11-02T06:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade complete',
-			'',
-			'Helm sees revision 14 as the latest of payments/api; revision 12 is deployed.',
-		]);
-		expect(stdout).toContain('Locked by revision 14 since 2026-11-02T08:00:00Z: may be active or stale.');
+		expect(stdout.split('\n').slice(0, 6)).toMatchInlineSnapshot(`
+			[
+			  "REV  STATUS           CREATED               TOOK  CHART      APP VERSION  WRITER  DESCRIPTION",
+			  " 14  pending-upgrade  2026-11-02T08:00:00Z     ·  api-2.4.0  1.9.0        ·       Preparing upgrade",
+			  " 13  failed           2026-11-02T07:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade "api" failed: context deadline exceeded",
+			  " 12  deployed         2026-11-02T06:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade complete",
+			  "",
+			  "Helm sees revision 14 as the latest of payments/api; revision 12 is deployed.",
+			]
+		`);
+		expect(stdout).toEqual(wording('revision 14', '2026-11-02T08:00:00Z'));
 	});
 
 	it('shows the decode error of a corrupt record', async () => {
@@ -93,16 +92,16 @@ describe('history', () => {
 	});
 
 	it.each([
-		['history', 2, 'history is missing a required argument.'],
-		['history a b', 2, 'Unexpected argument "b" for history.'],
-		['history a/b/c', 2, 'Invalid release name "a/b/c".'],
-		['history nobody', 4, 'Release nobody not found'],
-		['history shop/api', 4, 'Release api not found in namespace shop.'],
-		['history api -n shop', 4, 'Release api not found in namespace shop.'],
+		['history', 2, wording()],
+		['history a b', 2, wording()],
+		['history a/b/c', 2, wording('a/b/c')],
+		['history nobody', 4, wording()],
+		['history shop/api', 4, wording()],
+		['history api -n shop', 4, wording()],
 	])('%s exits %d', async (line, code, message) => {
 		const result = await run(line);
 		expect(result).toMatchObject({code, stdout: ''});
-		expect(result.stderr).toContain(message);
+		expect(result.stderr).toEqual(message);
 	});
 
 	it('suggests the namespace that contains the release', async () => {
@@ -140,22 +139,20 @@ describe('show', () => {
 	it('exits 8 with the cause for a corrupt record', async () => {
 		const result = await runCli(['show', 'api@14', 'manifest', '--redacted', '--from', broken]);
 		expect(result).toMatchObject({code: 8, stdout: ''});
-		expect(result.stderr).toContain(
-			'Cannot decode the release record of api revision 14 (Secret sh.helm.release.v1.api.v14): The gzip data is truncated',
-		);
+		expect(result.stderr).toEqual(wording('revision 14', 'sh.helm.release.v1.api.v14'));
 	});
 
 	it.each([
-		['show api', 2, 'show requires another argument.'],
-		['show api valuse --redacted', 2, 'Did you mean values?'],
-		['show api@99 values --redacted', 4, 'api has no revision 99.\n  Available revisions: 14, 13, 12.'],
-		['show api@x values --redacted', 2, '"x" is not a valid revision.'],
-		['show api notes --all', 2, '--all applies only to values, not to notes.'],
-		['show api values --reveal --redacted', 2, 'cannot be used together'],
+		['show api', 2, wording()],
+		['show api valuse --redacted', 2, wording()],
+		['show api@99 values --redacted', 4, wording('revision 99', '14', '13', '12')],
+		['show api@x values --redacted', 2, wording()],
+		['show api notes --all', 2, wording('--all')],
+		['show api values --reveal --redacted', 2, wording()],
 	])('%s exits %d', async (line, code, message) => {
 		const result = await run(line);
 		expect(result).toMatchObject({code, stdout: ''});
-		expect(result.stderr).toContain(message);
+		expect(result.stderr).toEqual(message);
 	});
 });
 

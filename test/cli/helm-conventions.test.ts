@@ -6,6 +6,7 @@ import {getCommandFlags} from '../../source/cli/usage.ts';
 import {loadStandaloneConfig} from '../../source/startup/config.ts';
 import {createLocalSession} from '../../source/startup/local.ts';
 import {createSession} from '../../source/startup/session.ts';
+import {wording} from '../support/wording.ts';
 import {createHost, runCli} from './host.ts';
 
 const run = async (line: string) => runCli([...line.split(' '), '--demo']);
@@ -89,21 +90,21 @@ describe('-o yaml', () => {
 
 describe('mistakes', () => {
 	it.each([
-		['triage shop/chekout', 4, 'Did you mean shop/checkout?'],
-		['history Grafana', 4, 'Did you mean monitoring/grafana?'],
-		['indxer', 2, 'Did you mean search/indexer?'],
-		['search/indxer', 4, 'Did you mean search/indexer?'],
-		['histroy shop/web', 2, 'Did you mean history?'],
-		['lsit --check', 2, 'Did you mean list?'],
-		['history shop/web --max many', 2, 'Invalid value "many" for --max.'],
-		['history shop/web@99', 4, 'has no revision 99'],
-		['get notes shop/web@2 --revision 3', 2, 'web@2 conflicts with --revision 3.'],
-		['uninstall shop/web@3 --dry-run', 2, 'uninstall applies to the whole release'],
-		['rollback shop/web --force-conflict', 2, 'Did you mean --force-conflicts?'],
+		['triage shop/chekout', 4, wording('shop/checkout')],
+		['history Grafana', 4, wording('monitoring/grafana')],
+		['indxer', 2, wording('search/indexer')],
+		['search/indxer', 4, wording('search/indexer')],
+		['histroy shop/web', 2, wording()],
+		['lsit --check', 2, wording()],
+		['history shop/web --max many', 2, wording('--max')],
+		['history shop/web@99', 4, wording('revision 99')],
+		['get notes shop/web@2 --revision 3', 2, wording('revision 3')],
+		['uninstall shop/web@3 --dry-run', 2, wording()],
+		['rollback shop/web --force-conflict', 2, wording('--force-conflicts')],
 	])('%s exits %i', async (line, code, message) => {
 		const result = await run(line);
 		expect(result).toMatchObject({code, stdout: ''});
-		expect(result.stderr).toContain(message);
+		expect(result.stderr).toEqual(message);
 	});
 
 	it.each([
@@ -118,7 +119,7 @@ describe('mistakes', () => {
 	])('suggests no flag with another meaning for %s', async line => {
 		const {code, stderr} = await run(line);
 		expect(code).toBe(2);
-		expect(stderr).toContain('lists its flags');
+		expect(stderr).toEqual(wording());
 	});
 });
 

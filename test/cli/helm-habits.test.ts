@@ -1,5 +1,6 @@
 import {execa} from 'execa';
 import {describe, expect, it} from 'vitest';
+import {wording} from '../support/wording.ts';
 import {runCli} from './host.ts';
 
 const runDemo = async (line: string) => runCli([...line.split(' '), '--demo']);
@@ -16,17 +17,17 @@ describe('Helm habits', () => {
 	});
 
 	it.each([
-		['rollback payments/api 0', 2, 'Omit it to roll back to the last successful revision'],
-		['upgrade shop/orders --reuse-values', 2, 'always starts from the values of the latest revision'],
-		['upgrade shop/orders --atomic=true', 2, 'helm-triage rollback NAME'],
-		['install web ./chart', 2, 'helm-triage upgrade NAME --install'],
-		['template web ./chart --set a=b', 2, 'helm template'],
-		['decode shop/orders', 4, 'helm-triage show shop/orders record'],
-		['values shop/orders', 0, 'helm-triage get values shop/orders@1'],
+		['rollback payments/api 0', 2, wording()],
+		['upgrade shop/orders --reuse-values', 2, wording()],
+		['upgrade shop/orders --atomic=true', 2, wording('helm-triage rollback NAME')],
+		['install web ./chart', 2, wording('helm-triage upgrade NAME --install')],
+		['template web ./chart --set a=b', 2, wording('helm template')],
+		['decode shop/orders', 4, wording('helm-triage show shop/orders record')],
+		['values shop/orders', 0, wording('helm-triage get values shop/orders@1')],
 	])('names the equivalent of %s', async (line, exitCode, hint) => {
 		const {code, stdout, stderr} = await runDemo(line);
 		expect(code).toBe(exitCode);
-		expect(`${stdout}${stderr}`.replaceAll(/\s+/gv, ' ')).toContain(hint);
+		expect(`${stdout}${stderr}`.replaceAll(/\s+/gv, ' ')).toEqual(hint);
 	});
 
 	it.each(['get values shop/orders@1 --redacted', 'show shop/orders record --redacted'])(
@@ -53,7 +54,7 @@ describe('Helm habits', () => {
 
 it("refers to the global flags in a command's help", async () => {
 	const [command, main] = [await runCli(['help', 'explain']), await runCli(['help'])];
-	expect(command.stdout).toContain('`helm-triage help` lists the global flags');
+	expect(command.stdout).toEqual(wording());
 	expect(command.stdout).not.toContain('--kubeconfig');
 	expect(main.stdout).toContain('--kubeconfig');
 });

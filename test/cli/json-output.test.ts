@@ -1,6 +1,7 @@
 /** Checks the documented keys and enum values of JSON output. */
 import {afterAll, describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
+import {wording} from '../support/wording.ts';
 import {createFolder, stuckRelease} from './folder.ts';
 import {runCli} from './host.ts';
 import {createReleaseSecret, releaseText} from './records.ts';
@@ -246,28 +247,13 @@ describe('show', () => {
 				address: null,
 				source: 'api/templates/list.yaml',
 				line: 15,
-				faults: [
-					{
-						code: 'bad-name',
-						message:
-							'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
-						line: 15,
-						column: 45,
-					},
-				],
+				faults: [{code: 'bad-name', message: wording('1.1'), line: 15, column: 45}],
 			},
 			{
 				address: null,
 				source: null,
 				line: 17,
-				faults: [
-					{
-						code: 'not-yaml',
-						message: 'This document is not valid YAML: unclosed bracket.',
-						line: 18,
-						column: 1,
-					},
-				],
+				faults: [{code: 'not-yaml', message: wording(), line: 18, column: 1}],
 			},
 		]);
 	});

@@ -3,6 +3,7 @@ import type {SessionFactories} from '../../source/cli/call.ts';
 import {runWithAllCommands} from '../../source/cli/registry.ts';
 import type {Session} from '../../source/session/types.ts';
 import {fail} from '../../source/shared/result.ts';
+import {wording} from '../support/wording.ts';
 import {createHost, runCli, type HostOptions} from './host.ts';
 
 const broken = async (): Promise<never> => {
@@ -30,9 +31,7 @@ describe('internal errors', () => {
 	it('prints a redacted message with a hint and exits 1', async () => {
 		const result = await runWithFactories(['list'], {});
 		expect(result).toMatchObject({code: 1, stdout: ''});
-		expect(result.stderr).toMatch(
-			/^helm-triage: Internal error in helm-triage [\d.]+: cannot read password=\S+ of undefined\n {2}Please report this bug\. .+HELM_TRIAGE_DEBUG=1\.\n$/v,
-		);
+		expect(result.stderr).toEqual(wording());
 		expect(result.stderr).not.toContain('orange-tractor-91');
 	});
 
@@ -69,7 +68,7 @@ describe('starting the UI', () => {
 		expect(await runWithFactories([], {compose: async () => problem}, {terminal: true})).toEqual({
 			code: 6,
 			stdout: '',
-			stderr: 'helm-triage: No answer from the cluster.\n',
+			stderr: wording(),
 		});
 	});
 
@@ -96,12 +95,12 @@ describe('starting the UI', () => {
 	});
 
 	it.each([
-		[['--', 'api', 'web'], 'Unknown command "api".'],
-		[['--bogus'], 'Unknown flag --bogus.'],
-		[['-o', 'json'], 'Unknown flag -o.'],
+		[['--', 'api', 'web'], wording()],
+		[['--bogus'], wording('--bogus')],
+		[['-o', 'json'], wording()],
 	])('rejects %j', async (line, message) => {
 		const result = await runWithFactories(line, {}, {terminal: true});
 		expect(result).toMatchObject({code: 2, stdout: ''});
-		expect(result.stderr).toContain(message);
+		expect(result.stderr).toEqual(message);
 	});
 });

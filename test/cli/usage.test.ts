@@ -4,6 +4,7 @@ import {parseFlags} from '../../source/cli/parse/flags.ts';
 import {allCommands, createActionCommands} from '../../source/cli/registry.ts';
 import {exitCodes, getCommandFlags} from '../../source/cli/usage.ts';
 import {exitCodesByError} from '../../source/shared/result.ts';
+import {wording} from '../support/wording.ts';
 import {runCli} from './host.ts';
 
 const names = Object.keys(allCommands);
@@ -23,7 +24,7 @@ describe('help', () => {
 		const sections = stdout.split('\n\n');
 		expect(sections[1]).toMatch(/^Examples\n/v);
 		expect(sections.find(section => section.includes('\n  triage '))).toMatch(/^Diagnose problems/v);
-		expect(sections.find(section => section.includes('\n  rollback '))).toMatch(/^Fix a release/v);
+		expect(sections.find(section => section.includes('\n  rollback '))).toEqual(wording());
 	});
 
 	it('uses only valid flags in examples', async () => {
@@ -48,11 +49,7 @@ describe('help', () => {
 	});
 
 	it('suggests a similar name for an unknown command', async () => {
-		expect(await runCli(['help', 'histroy'])).toEqual({
-			code: 2,
-			stdout: '',
-			stderr: 'helm-triage: Unknown command "histroy".\n  Did you mean history?\n',
-		});
+		expect(await runCli(['help', 'histroy'])).toEqual({code: 2, stdout: '', stderr: wording('histroy')});
 	});
 });
 

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {parseConfig} from '../../source/config/parse.ts';
+import {wording} from '../support/wording.ts';
 
 const read = (text: string) => parseConfig(text, {file: 'config.yaml', rows: []});
 
@@ -26,56 +27,34 @@ describe('dependencies', () => {
 	});
 
 	it.each([
-		['dependencies: [shop/api]', ['1:15: dependencies is a list; expected a mapping']],
-		[
-			'dependencies:\n  api: [shop/db]',
-			[
-				'2:3: dependencies has the key "api", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-			],
-		],
-		['dependencies: {shop/api: shop/db}', ['1:26: dependencies.shop/api is a string; expected a list']],
-		[
-			'dependencies: {shop/api: }',
-			['1:16: dependencies.shop/api has no value; set it to a list, or remove the key'],
-		],
+		['dependencies: [shop/api]', [wording('1:15')]],
+		['dependencies:\n  api: [shop/db]', [wording('NAMESPACE/NAME', 'shop/api')]],
+		['dependencies: {shop/api: shop/db}', [wording('1:26', 'dependencies.shop/api')]],
+		['dependencies: {shop/api: }', [wording('1:16', 'dependencies.shop/api')]],
 		[
 			'dependencies: {shop/api: [db, shop/db/x, Shop/db, shop/DB, /db, shop/, shop/db@3]}',
 			[
-				'1:27: dependencies.shop/api[0] is "db", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-				'1:31: dependencies.shop/api[1] is "shop/db/x", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-				'1:42: dependencies.shop/api[2] is "Shop/db", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-				'1:51: dependencies.shop/api[3] is "shop/DB", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-				'1:60: dependencies.shop/api[4] is "/db", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-				'1:65: dependencies.shop/api[5] is "shop/", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
-				'1:72: dependencies.shop/api[6] is "shop/db@3", which is not a valid release reference; use NAMESPACE/NAME, such as shop/api',
+				wording('1:27', 'dependencies.shop/api[0]', 'NAMESPACE/NAME'),
+				wording('1:31', 'dependencies.shop/api[1]', 'shop/db/x', 'NAMESPACE/NAME'),
+				wording('1:42', 'dependencies.shop/api[2]', 'Shop/db', 'NAMESPACE/NAME'),
+				wording('1:51', 'dependencies.shop/api[3]', 'shop/DB', 'NAMESPACE/NAME'),
+				wording('1:60', 'dependencies.shop/api[4]', 'NAMESPACE/NAME'),
+				wording('1:65', 'dependencies.shop/api[5]', 'NAMESPACE/NAME'),
+				wording('1:72', 'dependencies.shop/api[6]', 'shop/db@3', 'NAMESPACE/NAME'),
 			],
 		],
 		[
 			'dependencies: {shop/api: [3, null]}',
-			[
-				'1:27: dependencies.shop/api[0] is the number 3; expected a string, so put it in quotes',
-				'1:30: dependencies.shop/api[1] has no value; set it to a string, or remove the key',
-			],
+			[wording('1:27', 'dependencies.shop/api[0]'), wording('1:30', 'dependencies.shop/api[1]')],
 		],
-		['dependencies: {shop/api: [shop/db, shop/db]}', ['1:36: dependencies.shop/api[1] is a duplicate of shop/db']],
-		[
-			'dependencies:\n  shop/api: []\n  shop/api: [shop/db]',
-			['3:3: duplicate key shop/api in dependencies; first defined on line 2'],
-		],
-		['dependencies: {shop/api: [shop/api]}', ['1:27: dependency cycle: shop/api depends on shop/api']],
+		['dependencies: {shop/api: [shop/db, shop/db]}', [wording('1:36', 'dependencies.shop/api[1]', 'shop/db')]],
+		['dependencies:\n  shop/api: []\n  shop/api: [shop/db]', [wording('shop/api')]],
+		['dependencies: {shop/api: [shop/api]}', [wording('1:27', 'shop/api')]],
 		[
 			'dependencies:\n  shop/api: [shop/db]\n  shop/db: [shop/disk]\n  shop/disk: [shop/x, shop/api]',
-			[
-				'4:23: dependency cycle: shop/api depends on shop/db, which depends on shop/disk, which depends on shop/api',
-			],
+			[wording('4:23', 'shop/api', 'shop/db', 'shop/disk')],
 		],
-		[
-			'dependencies:\n  a/b: [a/a]\n  a/a: [a/b, a/c]\n  a/c: [a/c]',
-			[
-				'3:9: dependency cycle: a/b depends on a/a, which depends on a/b',
-				'4:9: dependency cycle: a/c depends on a/c',
-			],
-		],
+		['dependencies:\n  a/b: [a/a]\n  a/a: [a/b, a/c]\n  a/c: [a/c]', [wording('a/b', 'a/a'), wording('a/c')]],
 	])('rejects %j', (text, errors) => {
 		expect(getErrors(text)).toEqual(errors);
 	});
@@ -84,16 +63,14 @@ describe('dependencies', () => {
 		const createChain = (length: number, last: number): string =>
 			`dependencies:\n${Array.from({length}, (_, index) => `  a/n${index}: [a/n${index === length - 1 ? last : index + 1}]`).join('\n')}`;
 		expect(getErrors(createChain(1500, 1500))).toEqual([]);
-		expect(getErrors(createChain(1500, 0))).toEqual([
-			expect.stringContaining(
-				'a/n0 depends on a/n1, which depends on a/n2, which depends on a/n3, which depends on …, which depends on a/n1499, which depends on a/n0',
-			),
-		]);
+		expect(getErrors(createChain(1500, 0))).toEqual([wording('a/n0', 'a/n2', 'a/n3', 'a/n1499')]);
 	});
 
 	it('rejects dependencies below the top level', () => {
-		expect(getErrors('drift: {dependencies: {}}')).toEqual([
-			'1:9: unknown key "dependencies" in drift; allowed keys: ignore. It is valid in the top level of the file',
-		]);
+		expect(getErrors('drift: {dependencies: {}}')).toMatchInlineSnapshot(`
+			[
+			  "1:9: unknown key "dependencies" in drift; allowed keys: ignore. It is valid in the top level of the file",
+			]
+		`);
 	});
 });

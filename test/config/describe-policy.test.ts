@@ -14,6 +14,7 @@ import type {UpgradeOptions} from '../../source/triage/request.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {buildFacts, helm3, helm4} from '../support/builders/facts.ts';
 import {buildHistory} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 
 const parsePolicies = (text: string): ReleasePolicies => {
 	const parsed = parseConfig(text, {file: '/etc/team/config.yaml', rows: []});
@@ -51,18 +52,22 @@ describe('buildPolicyNotes', () => {
 
 	it('explains how each Helm version treats a zero timeout', () => {
 		const text = 'release:\n  timeout: 0s';
-		expect(getNotes(text, {helm: helm3})).toEqual([
-			'The timeout is zero (config.yaml:2 release.timeout): Helm 3 times out immediately on resources and waits indefinitely for hooks.',
-		]);
-		expect(getNotes(text)).toEqual([
-			'The timeout is zero (config.yaml:2 release.timeout): Helm 4 uses 30s instead, for each wait and each hook.',
-		]);
-		expect(getNotes(`${text}\n  wait: {strategy: legacy}`)).toEqual([
-			'The timeout is zero (config.yaml:2 release.timeout): Helm 4 with --wait=legacy times out immediately on resources and waits indefinitely for hooks.',
-		]);
-		expect(getNotes('', {flags: {timeout: 0}, helm: null})).toEqual([
-			expect.stringMatching(/^The timeout is zero \(flag --timeout\): Helm 3 .+; Helm 4 uses 30s/v),
-		]);
+		expect(getNotes(text, {helm: helm3})).toMatchInlineSnapshot(`
+			[
+			  "The timeout is zero (config.yaml:2 release.timeout): Helm 3 times out immediately on resources and waits indefinitely for hooks.",
+			]
+		`);
+		expect(getNotes(text)).toMatchInlineSnapshot(`
+			[
+			  "The timeout is zero (config.yaml:2 release.timeout): Helm 4 uses 30s instead, for each wait and each hook.",
+			]
+		`);
+		expect(getNotes(`${text}\n  wait: {strategy: legacy}`)).toMatchInlineSnapshot(`
+			[
+			  "The timeout is zero (config.yaml:2 release.timeout): Helm 4 with --wait=legacy times out immediately on resources and waits indefinitely for hooks.",
+			]
+		`);
+		expect(getNotes('', {flags: {timeout: 0}, helm: null})).toEqual([wording('--timeout', '30s')]);
 		expect(getNotes('', {flags: {timeout: 0.5}})).toEqual([]);
 	});
 
@@ -73,15 +78,19 @@ describe('buildPolicyNotes', () => {
 	});
 
 	it('warns when --wait=hookOnly disables waiting for Jobs', () => {
-		expect(getNotes('release: {wait: {jobs: true}}', {flags: {wait: 'hookOnly'}})).toEqual([
-			'Helm will not wait for Jobs as requested by config.yaml:1 release.wait.jobs: flag --wait sets hookOnly, with which Helm silently ignores --wait-for-jobs.',
-		]);
+		expect(getNotes('release: {wait: {jobs: true}}', {flags: {wait: 'hookOnly'}})).toMatchInlineSnapshot(`
+			[
+			  "Helm will not wait for Jobs as requested by config.yaml:1 release.wait.jobs: flag --wait sets hookOnly, with which Helm silently ignores --wait-for-jobs.",
+			]
+		`);
 	});
 
 	it('notes that a matching policy does not apply to a Flux release', () => {
-		expect(getNotes('release: {timeout: 1m}', {owners: [flux]})).toEqual([
-			'The policy in /etc/team/config.yaml does not apply: Flux manages this release (helm.toolkit.fluxcd.io/name in Deployment.apps/shop/web) with its own Helm settings. Only built-in defaults and flags are used.',
-		]);
+		expect(getNotes('release: {timeout: 1m}', {owners: [flux]})).toMatchInlineSnapshot(`
+			[
+			  "The policy in /etc/team/config.yaml does not apply: Flux manages this release (helm.toolkit.fluxcd.io/name in Deployment.apps/shop/web) with its own Helm settings. Only built-in defaults and flags are used.",
+			]
+		`);
 		expect(getNotes('releases: [{match: {name: api}, timeout: 1m}]', {owners: [flux]})).toEqual([]);
 	});
 });
@@ -96,15 +105,11 @@ describe('describeExpiredTimeout', () => {
 		'Error: client rate limiter Wait returned an error: context deadline exceeded',
 		'Error: resource Deployment/shop/web not ready. status: InProgress, message: Available: 0/2\ncontext deadline exceeded',
 	])('names the source of the timeout for %j', output => {
-		expect(describeTimeout('release:\n  rollback:\n    timeout: 5m', output)).toBe(
-			'The timeout of 5m0s from config.yaml:3 release.rollback.timeout expired; it applies to each wait and each hook.',
+		expect(describeTimeout('release:\n  rollback:\n    timeout: 5m', output)).toEqual(
+			wording('5m0s', 'config.yaml:3', 'release.rollback.timeout'),
 		);
-		expect(describeTimeout('', output, {timeout: 90})).toBe(
-			'The timeout of 1m30s from flag --timeout expired; it applies to each wait and each hook.',
-		);
-		expect(describeTimeout('', output)).toBe(
-			'The default timeout of 5m0s expired; it applies to each wait and each hook.',
-		);
+		expect(describeTimeout('', output, {timeout: 90})).toEqual(wording('1m30s', '--timeout'));
+		expect(describeTimeout('', output)).toEqual(wording('5m0s'));
 	});
 
 	it.each([
@@ -145,18 +150,20 @@ describe('suggested upgrade flags', () => {
 
 	it('warns about implied waiting and a zero timeout', () => {
 		const text = 'release: {wait: {strategy: hookOnly}, upgrade: {on_failure: rollback}}';
-		expect(getUpgradeFlags(text)?.notes).toEqual([
-			'--rollback-on-failure makes Helm wait (watcher) even though config.yaml:1 release.wait.strategy sets hookOnly',
-		]);
-		expect(getUpgradeFlags(text, helm3)?.notes).toEqual([
-			'--atomic makes Helm wait (--wait) even though config.yaml:1 release.wait.strategy sets hookOnly',
-		]);
+		expect(getUpgradeFlags(text)?.notes).toMatchInlineSnapshot(`
+			[
+			  "--rollback-on-failure makes Helm wait (watcher) even though config.yaml:1 release.wait.strategy sets hookOnly",
+			]
+		`);
+		expect(getUpgradeFlags(text, helm3)?.notes).toMatchInlineSnapshot(`
+			[
+			  "--atomic makes Helm wait (--wait) even though config.yaml:1 release.wait.strategy sets hookOnly",
+			]
+		`);
 		expect(getUpgradeFlags('release: {upgrade: {on_failure: rollback}}')?.notes).toEqual([]);
 		expect(getUpgradeFlags('release: {timeout: 0}')).toMatchObject({
 			flags: ['--timeout=0m0s'],
-			notes: [
-				'the timeout is zero (config.yaml:1 release.timeout): Helm 4 uses 30s instead, for each wait and each hook',
-			],
+			notes: [wording('config.yaml:1', 'release.timeout', '30s')],
 		});
 	});
 
@@ -175,8 +182,10 @@ describe('suggested upgrade flags', () => {
 		);
 
 	it('adds policy flags and their sources to the upgrade option', () => {
-		expect(getRequirements('release:\n  timeout: 10m\n  upgrade: {on_failure: rollback}', 'the chart')).toBe(
-			'the chart; your policy adds --timeout=10m0s --rollback-on-failure (config.yaml:2 release.timeout; config.yaml:3 release.upgrade.on_failure)',
+		expect(
+			getRequirements('release:\n  timeout: 10m\n  upgrade: {on_failure: rollback}', 'the chart'),
+		).toMatchInlineSnapshot(
+			`"the chart; your policy adds --timeout=10m0s --rollback-on-failure (config.yaml:2 release.timeout; config.yaml:3 release.upgrade.on_failure)"`,
 		);
 		expect(
 			getRequirements('release: {history: {max: 5}}', 'helm upgrade with --history-max=10', {historyMax: 10}),

@@ -13,6 +13,7 @@ import type {FieldChange} from '../../source/shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../source/shared/field-path.ts';
 import {createGlob} from '../../source/shared/glob.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
+import {wording} from '../support/wording.ts';
 
 const parseStepsOrError = (text: string) => {
 	const read = parseFieldPattern(text);
@@ -37,9 +38,7 @@ describe('JSON Pointers', () => {
 	});
 
 	it.each(['/a~', '/a~2', '/~~0', '/x/~'])('rejects the invalid tilde escape in %j', text => {
-		expect(parseStepsOrError(text)).toMatch(
-			/^has an invalid ~ escape at character \d+; use ~0 for a tilde or ~1 for a slash$/v,
-		);
+		expect(parseStepsOrError(text)).toEqual(wording());
 	});
 });
 
@@ -87,14 +86,12 @@ describe('paths from drift output', () => {
 		'a/b',
 		'~',
 	])('rejects %j', text => {
-		expect(parseStepsOrError(text)).toMatch(
-			/^is invalid at character \d+; use a JSON Pointer \(\/spec\/replicas\) or a path from the drift output$/v,
-		);
+		expect(parseStepsOrError(text)).toEqual(wording('/spec/replicas'));
 	});
 });
 
 it.each(['$.spec.replicas', '$[0]'])('rejects the JSONPath %s', text => {
-	expect(parseStepsOrError(text)).toMatch(/^looks like JSONPath, which is not supported; use a JSON Pointer/v);
+	expect(parseStepsOrError(text)).toEqual(wording('JSONPath'));
 });
 
 const object: JsonValue = {

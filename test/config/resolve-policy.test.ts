@@ -165,8 +165,8 @@ describe('policy precedence', () => {
 			historyMax: 3,
 		});
 		expect(getPolicyValues(resolveFromConfig(text)).onFailure).toBe('keep');
-		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toBe(
-			'timeout 5m 0s, waits until ready (config.yaml:1 release.wait.strategy)',
+		expect(formatPlanPolicy(uninstall, {method: null, action: 'uninstall'})).toMatchInlineSnapshot(
+			`"timeout 5m 0s, waits until ready (config.yaml:1 release.wait.strategy)"`,
 		);
 	});
 

@@ -162,6 +162,10 @@ describe('false alarms', () => {
 			remove(define('v1', 'Pod', 'web', {spec: {volumes: [{name: 'tmp', emptyDir: {}}]}})),
 		);
 		expect(toConsequenceWarnings(consequences)).toEqual([]);
-		expect(toConsequenceNotes(consequences)).toEqual(['Pod/web loses the contents of emptyDir volume tmp.']);
+		expect(toConsequenceNotes(consequences)).toMatchInlineSnapshot(`
+			[
+			  "Pod/web loses the contents of emptyDir volume tmp.",
+			]
+		`);
 	});
 });

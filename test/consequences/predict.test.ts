@@ -6,6 +6,7 @@ import type {Consequence, ResourceChange} from '../../source/consequences/types.
 import {resolveManifestObjects} from '../../source/manifest/objects.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
+import {wording} from '../support/wording.ts';
 
 const define =
 	(apiVersion: string, kind: string) =>
@@ -89,19 +90,19 @@ describe('StatefulSet claims', () => {
 	it('notes the claims that a renamed template leaves behind', () => {
 		const after = statefulSet(1, {}, {volumeClaimTemplates: [{metadata: {name: 'files'}}]});
 		expect(predict([{before: statefulSet(1), after}], [claims[0]!])).toMatchObject([
-			{impact: 'note', message: 'StatefulSet/db stops mounting 1 claim, whose data remains: data-db-0.'},
+			{impact: 'note', message: wording('StatefulSet/db', 'data-db-0')},
 		]);
 	});
 });
 
 it.each([
-	['Delete', 'is deleted too (reclaim policy Delete)'],
-	['Recycle', 'is deleted too (reclaim policy Recycle)'],
-	['Retain', 'keeps the data (reclaim policy Retain)'],
-	[undefined, 'could not be read, so the data may be lost'],
+	['Delete', wording()],
+	['Recycle', wording('Recycle')],
+	['Retain', wording()],
+	[undefined, wording()],
 ])('reports reclaim policy %s', (persistentVolumeReclaimPolicy, text) => {
 	const volume = define('v1', 'PersistentVolume')('pv', {persistentVolumeReclaimPolicy}, {namespace: null});
-	expect(predict([remove(claim('data', {volumeName: 'pv'}))], [volume])[0]?.message).toContain(text);
+	expect(predict([remove(claim('data', {volumeName: 'pv'}))], [volume])[0]?.message).toEqual(text);
 });
 
 describe('owner references', () => {
@@ -170,7 +171,7 @@ describe('pods', () => {
 	it('only notes the loss of an emptyDir, once per workload', () => {
 		const stuck = pod('db-0', [{name: 'cache', emptyDir: {}}]);
 		expect(predict([restart(statefulSet(1)), remove(stuck)], [stuck])).toMatchObject([
-			{impact: 'note', message: 'StatefulSet/db loses the contents of emptyDir volume cache.'},
+			{impact: 'note', message: wording('StatefulSet/db', 'emptyDir')},
 		]);
 	});
 

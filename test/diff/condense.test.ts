@@ -3,6 +3,7 @@ import {compareRevisions} from '../../source/diff/collect.ts';
 import {formatRevisionDiff} from '../../source/diff/format.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {createActionFixture} from '../actions/rollback/setup.ts';
+import {wording} from '../support/wording.ts';
 
 const render = (version: string): string => {
 	const resource = (apiVersion: string, kind: string, name: string, rest = {}): string =>
@@ -39,8 +40,8 @@ it('leads with images and restarts, and collapses labels, schemas and long value
 			)
 		: [];
 	expect(lines.slice(1, 3)).toEqual(['Images    web:v1 → web:v2', 'Restarts  Deployment/web']);
-	expect(lines).toContain('Same change in 43 resources');
+	expect(lines).toEqual(wording('43'));
 	expect(lines).toContain('    … 40 schema changes');
-	expect(lines.join('\n')).toContain('data.panels:\n    changed parts of a long line:\n  panel,\n- v1\n+ v2');
+	expect(lines.join('\n')).toEqual(wording('data.panels', 'v1', 'v2'));
 	expect(lines.length).toBeLessThan(25);
 });

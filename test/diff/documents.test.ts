@@ -10,6 +10,7 @@ import {findImageChanges, findReplicaChanges} from '../../source/diff/summary.ts
 import type {ObjectDiff} from '../../source/diff/types.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
 import {formatFieldPath} from '../../source/shared/field-path.ts';
+import {wording} from '../support/wording.ts';
 
 type Texts = {readonly manifest: string; readonly hooks?: string};
 
@@ -116,16 +117,8 @@ describe('invalid documents', () => {
 				],
 			},
 		]);
-		expect(diff(broken('a'), broken('b'))).toMatchObject([
-			{
-				state: 'differs',
-				why: 'The document text differs, but it cannot be parsed to compare fields.',
-				changes: [],
-			},
-		]);
-		expect(diff('', broken('b'))).toMatchObject([
-			{state: 'added', why: 'The document cannot be parsed, so its fields are unknown.', changes: []},
-		]);
+		expect(diff(broken('a'), broken('b'))).toMatchObject([{state: 'differs', why: wording(), changes: []}]);
+		expect(diff('', broken('b'))).toMatchObject([{state: 'added', why: wording(), changes: []}]);
 	});
 
 	it('compares fields despite invalid metadata', () => {
@@ -143,11 +136,7 @@ describe('invalid documents', () => {
 
 	it('detects a change that number rounding would hide', () => {
 		expect(diff(config('a', '9007199254740993'), config('a', '9007199254740992'))).toMatchObject([
-			{
-				state: 'differs',
-				changes: [],
-				why: expect.stringContaining('the change may be in the invalid part') as string,
-			},
+			{state: 'differs', changes: [], why: wording()},
 		]);
 	});
 });

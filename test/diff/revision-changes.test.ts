@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {describeRevisionChanges} from '../../source/diff/revision-changes.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
+import {wording} from '../support/wording.ts';
 
 type Content = Partial<Parameters<typeof describeRevisionChanges>[0]>;
 
@@ -36,7 +37,7 @@ describe('describeRevisionChanges', () => {
 			['1 resource changed'],
 		],
 		['lost values', {config: {a: {b: 1, c: 2}, d: 3}}, {}, ['3 values removed']],
-		['a new value', {}, {config: {limits: {memory: '64Mi'}}}, ['limits.memory set to 64Mi']],
+		['a new value', {}, {config: {limits: {memory: '64Mi'}}}, [wording('limits.memory', '64Mi')]],
 		['a changed type', {config: {port: 80}}, {config: {port: '80'}}, ['port 80 → "80"']],
 		['a long value', {config: {motd: 'hi'}}, {config: {motd: 'hello '.repeat(20)}}, ['motd changed']],
 	])('describes %s', (_, before, after, expected) => {
@@ -44,6 +45,6 @@ describe('describeRevisionChanges', () => {
 	});
 
 	it('redacts short secrets', () => {
-		expect(compare({}, {config: {db: {password: 'hunter2'}}}).join(',')).toMatch(/^db\.password set to ⟨#\w+⟩$/v);
+		expect(compare({}, {config: {db: {password: 'hunter2'}}}).join(',')).toEqual(wording('db.password'));
 	});
 });

@@ -7,18 +7,13 @@ import {
 	isOwnedByOtherManager,
 } from '../../source/drift/compare.ts';
 import {readManagedFields} from '../../source/drift/managed-fields/parse.ts';
+import {wording} from '../support/wording.ts';
 
 describe('createDuplicateWarnings', () => {
 	it('names the duplicate env variable and says that the last value wins', () => {
 		expect(
 			createDuplicateWarnings([{path: ['spec', 'containers', {keys: [['name', 'web']]}, 'env'], name: 'LEVEL'}]),
-		).toEqual([
-			{
-				code: 'duplicate-env',
-				message:
-					'spec.containers[name=web].env contains LEVEL more than once (the last value wins). Server-side apply rejects this (duplicate entries for key), and client-side apply may drop one of the entries.',
-			},
-		]);
+		).toEqual([{code: 'duplicate-env', message: wording('spec.containers[name=web].env')}]);
 	});
 
 	it('chooses the warning code by list name', () => {
@@ -32,8 +27,8 @@ describe('createDuplicateWarnings', () => {
 
 describe('createLeftBehindWarning', () => {
 	it('explains the effect of client-side and server-side apply', () => {
-		expect(createLeftBehindWarning(['spec', 'type'], 'helm').message).toBe(
-			'spec.type was set by helm but is no longer in the manifest. Client-side apply keeps the value; server-side apply resets it to the default.',
+		expect(createLeftBehindWarning(['spec', 'type'], 'helm').message).toMatchInlineSnapshot(
+			`"spec.type was set by helm but is no longer in the manifest. Client-side apply keeps the value; server-side apply resets it to the default."`,
 		);
 	});
 });
@@ -45,22 +40,12 @@ describe('findResourceWarnings', () => {
 				{apiVersion: 'v1'},
 				{apiVersion: 'v1', metadata: {deletionTimestamp: '2026-11-02T03:14:09Z'}},
 			),
-		).toEqual([
-			{
-				code: 'terminating',
-				message:
-					'The live resource has been terminating since 2026-11-02T03:14:09Z and will be deleted once its finalizers are removed.',
-			},
-		]);
+		).toEqual([{code: 'terminating', message: wording('2026-11-02T03:14:09Z')}]);
 	});
 
 	it('warns when the live resource was read with a different API version', () => {
 		expect(findResourceWarnings({apiVersion: 'policy/v1beta1'}, {apiVersion: 'policy/v1'})).toEqual([
-			{
-				code: 'other-version',
-				message:
-					'The manifest uses policy/v1beta1, but the live resource was read as policy/v1. Some differences may be due to the API version.',
-			},
+			{code: 'other-version', message: wording('policy/v1beta1')},
 		]);
 	});
 
@@ -109,10 +94,7 @@ describe('conflicts on a resource without drift', () => {
 		const fails = {outcome: 'fails' as const, reason: 'Held by other.'};
 		const restored = {outcome: 'restored' as const, reason: ''};
 		expect(createApplyFailureWarnings({upgrade: fails, rollback: restored})).toEqual([
-			{
-				code: 'upgrade-fails',
-				message: 'This resource has no drift, but the next upgrade will fail on it. Held by other.',
-			},
+			{code: 'upgrade-fails', message: wording()},
 		]);
 		expect(createApplyFailureWarnings({upgrade: restored, rollback: fails}).map(({code}) => code)).toEqual([
 			'rollback-fails',

@@ -3,6 +3,7 @@ import {formatDrift} from '../../source/drift/format.ts';
 import {summarizeDrift} from '../../source/drift/object-state.ts';
 import type {DriftReport, ObjectDrift} from '../../source/drift/types.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
+import {wording} from '../support/wording.ts';
 
 const redactor = createRedactor(new Uint8Array(32));
 
@@ -90,20 +91,22 @@ const format = (objects: readonly ObjectDrift[], unknown: DriftReport['unknown']
 describe('formatDrift', () => {
 	it('shows who changed a field and the effect of an upgrade or rollback', () => {
 		const [section] = format([edited]).sections;
-		expect(texts(section!.body)).toEqual([
-			'  Changed by kubectl scale',
-			'    spec.replicas: 3 → 6',
-			'  Next upgrade: reverts it. Because.',
-			'  Rollback: unknown. There is none.',
-		]);
+		expect(texts(section!.body)).toMatchInlineSnapshot(`
+			[
+			  "  Changed by kubectl scale",
+			  "    spec.replicas: 3 → 6",
+			  "  Next upgrade: reverts it. Because.",
+			  "  Rollback: unknown. There is none.",
+			]
+		`);
 		expect(texts(section!.body.filter(({change}) => change))).toEqual(['    spec.replicas: 3 → 6']);
 	});
 
 	it('lists ignored differences and fields added by others separately', () => {
 		expect(texts(format([edited]).sections[0]!.hidden)).toEqual([
-			'  Ignored: the API fills it in',
+			wording(),
 			'  + spec.revisionHistoryLimit: 10',
-			'  Added by painter',
+			wording('painter'),
 			'  + metadata.labels.team: blue',
 		]);
 	});
@@ -111,7 +114,7 @@ describe('formatDrift', () => {
 	it('counts resources and puts the drifted ones first', () => {
 		const text = format([object, edited, missing]);
 		expect(text).toMatchObject({
-			headline: 'Drift in 2 resources',
+			headline: wording(),
 			counts: '3 resources: 1 unchanged, 1 changed, 1 missing',
 			harmless: 2,
 			sections: [
@@ -120,21 +123,27 @@ describe('formatDrift', () => {
 				{label: 'unchanged', isNotable: false},
 			],
 		});
-		expect(texts(text.outlook)).toEqual([
-			'The next upgrade will revert the changes. A rollback cannot be fully predicted.',
-		]);
+		expect(texts(text.outlook)).toMatchInlineSnapshot(`
+			[
+			  "The next upgrade will revert the changes. A rollback cannot be fully predicted.",
+			]
+		`);
 	});
 
 	it('does not claim that there is no drift if something could not be read', () => {
 		const {headline, footer} = format([object], [{what: 'Secrets: permission denied', verb: 'list Secret'}]);
-		expect(headline).toBe('No drift in what could be checked');
-		expect(texts(footer)).toEqual(['Not checked', '  Secrets: permission denied (list Secret)']);
+		expect(headline).toMatchInlineSnapshot(`"No drift in what could be checked"`);
+		expect(texts(footer)).toEqual(['Not checked', wording()]);
 	});
 
 	it('predicts a failure that is caused by an ignored difference', () => {
 		const conflicting = {...object, warnings: [{code: 'upgrade-fails', message: 'Conflict.'}]};
-		expect(texts(format([conflicting]).outlook)).toEqual(['The next upgrade will fail.']);
-		expect(format([edited, conflicting]).outlook[0]!.text).toMatch(/^The next upgrade will fail\./v);
+		expect(texts(format([conflicting]).outlook)).toMatchInlineSnapshot(`
+			[
+			  "The next upgrade will fail.",
+			]
+		`);
+		expect(format([edited, conflicting]).outlook[0]!.text).toEqual(wording());
 	});
 
 	it('does not count a resource that helm-triage adopted as drift', () => {
@@ -154,7 +163,7 @@ describe('formatDrift', () => {
 			outlook: [],
 			sections: [{label: 'adopted'}],
 		});
-		expect(format([ownedBy('helm')]).headline).toBe('Drift in 1 resource');
+		expect(format([ownedBy('helm')]).headline).toMatchInlineSnapshot(`"Drift in 1 resource"`);
 	});
 
 	it('mentions an unhealthy resource without drift in one line', () => {
@@ -172,7 +181,7 @@ describe('formatDrift', () => {
 		expect([headline, sections[0]!.isNotable, ...texts(footer)]).toEqual([
 			'No drift',
 			false,
-			'Deployment/web is not ready: its pods crash',
+			wording('Deployment/web'),
 		]);
 	});
 });

@@ -52,18 +52,18 @@ describe('describeForeignOwner', () => {
 	});
 
 	it('names the owning release when the name or namespace differs', () => {
-		expect(describeForeignOwner(ownership('other', 'shop'), thisRelease, 'helm')).toBe(
-			'The live resource is owned by release shop/other.',
+		expect(describeForeignOwner(ownership('other', 'shop'), thisRelease, 'helm')).toMatchInlineSnapshot(
+			`"The live resource is owned by release shop/other."`,
 		);
-		expect(describeForeignOwner(ownership('web', 'other'), thisRelease, 'helm')).toBe(
-			'The live resource is owned by release other/web.',
+		expect(describeForeignOwner(ownership('web', 'other'), thisRelease, 'helm')).toMatchInlineSnapshot(
+			`"The live resource is owned by release other/web."`,
 		);
 	});
 
 	it('names the creator of a manually created resource without ownership metadata', () => {
 		const none = {managedBy: null, release: null, namespace: null};
-		expect(describeForeignOwner(none, thisRelease, 'kubectl-create')).toBe(
-			'The live resource has no Helm ownership metadata. It was created by kubectl-create.',
+		expect(describeForeignOwner(none, thisRelease, 'kubectl-create')).toMatchInlineSnapshot(
+			`"The live resource has no Helm ownership metadata. It was created by kubectl-create."`,
 		);
 		expect(
 			[null, 'helm', 'argocd-controller'].map(releaseManager =>

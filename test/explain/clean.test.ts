@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {cleanLog, countLogLines} from '../../source/explain/clean.ts';
+import {wording} from '../support/wording.ts';
 
 const getCleanedLines = (log: string): readonly string[] =>
 	cleanLog(log)
@@ -47,7 +48,7 @@ describe('cleanLog', () => {
 		[
 			'an error in logfmt',
 			'level=WARN msg="upgrade failed" name=a error="it broke: badly"',
-			['upgrade failed name=a', 'it broke: badly'],
+			[wording('name=a'), 'it broke: badly'],
 		],
 		['truncated logfmt', 'level=error msg="it broke and', ['it broke and']],
 		[

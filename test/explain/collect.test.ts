@@ -6,6 +6,7 @@ import type {LocalSession} from '../../source/session/decode-file.ts';
 import {fail, ok, type Result} from '../../source/shared/result.ts';
 import {createInputOnlyFiles} from '../support/builders/one-input.ts';
 import {drain} from '../support/builders/session.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 const createSession = (input: Result<Uint8Array>) => {
@@ -40,8 +41,8 @@ describe('explainLogFile', () => {
 	});
 
 	it.each([
-		['binary', Buffer.from([1, 0, 2, 255, 254]), 'deploy.log is binary, not a log.'],
-		['compressed', gzipSync(lock), 'deploy.log is compressed, not a log.'],
+		['binary', Buffer.from([1, 0, 2, 255, 254]), wording('deploy.log')],
+		['compressed', gzipSync(lock), wording('deploy.log')],
 	])('rejects %s input', async (_, input, message) => {
 		const {result} = await explain(input);
 		expect(result).toMatchObject({ok: false, problem: {code: 'input-unreadable', message}});

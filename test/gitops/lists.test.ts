@@ -1,13 +1,14 @@
 import {describe, expect, it} from 'vitest';
 import {runConfirmed} from '../cli/command-line.ts';
 import {openInTest} from '../support/ui/open-in-test.ts';
+import {wording} from '../support/wording.ts';
 import {openRecording, withSpec} from './recordings.ts';
 
 describe('list', () => {
 	it('puts HelmReleases without records under their own key', async () => {
 		const {json} = await openRecording('no-revision');
 		expect(await json('list')).toMatchObject({
-			releases: [{name: 'web', health: 'ready', problem: expect.stringContaining('tag is required') as string}],
+			releases: [{name: 'web', health: 'ready', problem: wording()}],
 			helmReleases: ['api', 'blog', 'cart', 'db', 'feed'].map(name => ({name, helmRelease: {state: 'blocked'}})),
 		});
 	});
@@ -31,7 +32,7 @@ describe('list', () => {
 		const {run} = await openRecording('target-namespace', {namespace: 'shop', denied: 'HelmRelease'});
 		const {stdout, stderr} = await run('list -o json');
 		expect(JSON.parse(stdout)).toMatchObject({releases: [{health: 'unknown'}]});
-		expect(stderr).toContain('No permission to read HelmRelease');
+		expect(stderr).toEqual(wording('HelmRelease'));
 	});
 });
 

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {indexWarnings, mergeWarnings, parseWarningEvents} from '../../source/health/events.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
+import {wording} from '../support/wording.ts';
 import {at, event, type JsonObject} from './build.ts';
 
 const createEventsApiEvent = (note: string, rest: JsonObject = {}): JsonObject => ({
@@ -105,13 +106,7 @@ describe('warning events', () => {
 				lastTimestamp: at(seconds),
 			});
 		expect(parseAndMerge(backOff('web-1', 'uid-1', 3, 10), backOff('web-2', 'uid-2', 4, 30))).toEqual([
-			{
-				object: 'Pod/shop/web-2',
-				reason: 'BackOff',
-				message: 'Back-off restarting failed container web in pod web-2_shop(uid-2)',
-				count: 7,
-				time: at(30),
-			},
+			{object: 'Pod/shop/web-2', reason: 'BackOff', message: wording(), count: 7, time: at(30)},
 		]);
 	});
 

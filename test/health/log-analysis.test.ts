@@ -4,6 +4,7 @@ import {groupByTemplate, parseLogEntries} from '../../source/health/logs/entries
 import {explainExit} from '../../source/health/logs/errors.ts';
 import {findSupport} from '../../source/health/logs/support.ts';
 import {continuesTrend, findErrorTrend} from '../../source/health/logs/trends.ts';
+import {wording} from '../support/wording.ts';
 
 const parse = (lines: readonly string[], intervalMs = 1000) =>
 	parseLogEntries(
@@ -82,7 +83,7 @@ describe('log entries', () => {
 		const line = (cluster: string) =>
 			`[2026-01-02T03:04:05.000Z] "POST /pay HTTP/1.1" 503 UH "-" ${cluster} - default`;
 		expect(parse([line('outbound|80||bank.shop'), line('inbound|8080||')])).toMatchObject([
-			{request: null, level: 'error', message: 'its request to bank.shop:80/pay got HTTP 503'},
+			{request: null, level: 'error', message: wording('bank.shop:80/pay', '503')},
 			{request: {status: 503}},
 		]);
 	});

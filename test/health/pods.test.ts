@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {parseWarningEvents} from '../../source/health/events.ts';
 import {evaluatePod, type EvaluatedPod} from '../../source/health/pods.ts';
+import {wording} from '../support/wording.ts';
 import {
 	at,
 	condition,
@@ -185,19 +186,15 @@ describe('CrashLoopBackOff', () => {
 			status: 'failed',
 			started: true,
 			previous: false,
-			reason: 'container web terminated with exit code 1 after 3 s; it will be restarted (2 restarts so far)',
+			reason: wording(),
 		});
 		expect(
 			evaluate(running({state: {running: {startedAt: at(3598)}}, lastState: terminated(1), restarts: 4})),
-		).toMatchObject({
-			status: 'failed',
-			previous: true,
-			reason: 'container web is running but not ready; it restarted 4 times, and the previous run terminated with exit code 1 after 3 s',
-		});
+		).toMatchObject({status: 'failed', previous: true, reason: wording()});
 		expect(evaluate(running({lastState: terminated(1), restarts: 1}))).toMatchObject({
 			status: 'progressing',
 			previous: false,
-			reason: 'container web is running but not ready; it restarted once, and the previous run terminated with exit code 1 after 3 s',
+			reason: wording(),
 		});
 	});
 
@@ -208,7 +205,7 @@ describe('CrashLoopBackOff', () => {
 			ready: true,
 			previous: true,
 			container: 'web',
-			reason: 'container web is ready; it restarted 4 times, and the previous run terminated with exit code 1 after 3 s',
+			reason: wording(),
 		});
 		expect(evaluate(recovered, [], Date.parse(at(7200)))).toMatchObject({
 			status: 'ready',

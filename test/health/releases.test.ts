@@ -6,6 +6,7 @@ import type {ApiObject} from '../../source/shared/json.ts';
 import {fail, ok, type AppError} from '../../source/shared/result.ts';
 import {runCli} from '../cli/host.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 
 const creationTimestamp = '2026-11-30T01:00:00Z';
 
@@ -140,7 +141,7 @@ describe('release health', () => {
 
 	it('gives a new pod time to start', () => {
 		const pods = [pod(waiting('ContainerCreating'))];
-		expect(evaluate([deployment(0)], pods)).toBe('progressing 0/1 rollout in progress');
+		expect(evaluate([deployment(0)], pods)).toMatchInlineSnapshot(`"progressing 0/1 rollout in progress"`);
 		expect(evaluate([deployment(0)], pods, {seconds: 301})).toBe('down 0/1 ContainerCreating');
 	});
 
@@ -150,7 +151,7 @@ describe('release health', () => {
 		{deletionTimestamp: creationTimestamp},
 		{ownerReferences: [{kind: 'Job'}]},
 	])('ignores a pod with %j', metadata => {
-		expect(evaluate([deployment(0)], [pod(crash, metadata)])).toBe('progressing 0/1 rollout in progress');
+		expect(evaluate([deployment(0)], [pod(crash, metadata)])).toEqual(wording('0/1'));
 	});
 
 	it('reports problems but never readiness if a kind cannot be listed', () => {

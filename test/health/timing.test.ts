@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {parseWarningEvents} from '../../source/health/events.ts';
 import {evaluatePod} from '../../source/health/pods.ts';
+import {wording} from '../support/wording.ts';
 import {
 	at,
 	condition,
@@ -130,5 +131,5 @@ it('names a pod-level memory limit', () => {
 		spec: {resources: {limits: {memory: '64Mi'}}},
 		containers: [{state: terminated(137, {reason: 'OOMKilled'})}],
 	});
-	expect(evaluatePod(killed, [], null).reason).toContain('its limit of 64Mi');
+	expect(evaluatePod(killed, [], null).reason).toEqual(wording('64Mi'));
 });

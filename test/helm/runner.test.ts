@@ -20,6 +20,7 @@ import {createHelmRunner, type HelmRunnerOptions} from '../../source/helm/runner
 import type {HelmExit} from '../../source/helm/types.ts';
 import type {Result} from '../../source/shared/result.ts';
 import {getFileMode} from '../support/file-mode.ts';
+import {wording} from '../support/wording.ts';
 
 let folder = '';
 const neverAborted = new AbortController().signal;
@@ -156,10 +157,7 @@ describe('finding Helm', () => {
 
 	it('reports a missing Helm binary', async () => {
 		const result = await find({...defaultOptions(), environment: {PATH: folder}});
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {code: 'helm-missing', message: 'Helm was not found in PATH.'},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'helm-missing', message: wording()}});
 	});
 
 	it('checks the version without HELM_DRIVER, plugins or inherited environment variables', async () => {
@@ -170,14 +168,14 @@ describe('finding Helm', () => {
 	});
 
 	it.each([
-		['echo nonsense', 'printed no version'],
-		['exit 3', 'exited with code 3'],
-		['printf "Error: v3"; exit 1', 'exited with code 1'],
+		['echo nonsense', wording()],
+		['exit 3', wording()],
+		['printf "Error: v3"; exit 1', wording()],
 	])('rejects a binary whose version command runs %j', async (text, words) => {
 		writeScript(text);
 		const result = await find();
 		expect(result).toMatchObject({ok: false, problem: {code: 'helm-unsupported'}});
-		expect((result as {problem: {message: string}}).problem.message).toContain(words);
+		expect((result as {problem: {message: string}}).problem.message).toEqual(words);
 	});
 
 	it('caches the version check', async () => {

@@ -3,6 +3,7 @@ import type {LogQuery, PermissionQuery} from '../../source/kubernetes/types.ts';
 import {failure, json} from '../support/contracts/api-replies.ts';
 import {allowAllRules, handleReview, type Reviews, type Rule} from '../support/contracts/api-reviews.ts';
 import type {ApiReply, ApiRequest} from '../support/contracts/api-types.ts';
+import {wording} from '../support/wording.ts';
 import {createServerFactory} from './serve.ts';
 
 const neverAborted = new AbortController().signal;
@@ -227,13 +228,7 @@ describe('read', () => {
 				neverAborted,
 			),
 		).toMatchObject([
-			{
-				ok: false,
-				problem: {
-					code: 'server-error',
-					message: 'The API metrics.k8s.io/v1beta1 is unavailable, so PodMetrics resources cannot be read.',
-				},
-			},
+			{ok: false, problem: {code: 'server-error', message: wording('metrics.k8s.io/v1beta1', 'PodMetrics')}},
 		]);
 	});
 
@@ -241,16 +236,7 @@ describe('read', () => {
 		const {cluster} = await serveWithGroups({checkAccess: ({resource}) => resource !== 'configmaps'});
 		expect(
 			await cluster.read([{apiVersion: 'v1', kind: 'ConfigMap', namespace: null, name: 'x'}], neverAborted),
-		).toMatchObject([
-			{
-				ok: false,
-				problem: {
-					code: 'forbidden',
-					message:
-						'Cannot get ConfigMap x in namespace payments: user "admin" lacks permission to get configmaps in that namespace.',
-				},
-			},
-		]);
+		).toMatchObject([{ok: false, problem: {code: 'forbidden', message: wording('ConfigMap')}}]);
 	});
 
 	it('caches discovery and refreshes it for an unknown kind', async () => {
@@ -349,11 +335,7 @@ describe('log errors', () => {
 		const {cluster} = await serve({checkAccess: ({resource}) => resource !== 'pods/log'});
 		expect(await cluster.log(query, neverAborted)).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'forbidden',
-				message:
-					'Cannot get logs for pod api-1, container api in namespace shop: user "admin" lacks permission to get pods/log in that namespace.',
-			},
+			problem: {code: 'forbidden', message: wording('api-1', 'pods/log')},
 		});
 	});
 

@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {DryRunApplyResult} from '../../source/kubernetes/types.ts';
 import {failure, json} from '../support/contracts/api-replies.ts';
 import type {ApiReply} from '../support/contracts/api-types.ts';
+import {wording} from '../support/wording.ts';
 import {createServerFactory} from './serve.ts';
 
 const neverAborted = new AbortController().signal;
@@ -185,12 +186,7 @@ describe('apply rejections', () => {
 			cluster.dryRunApply({object: {...object, apiVersion, kind}, force: false, manager: 'helm'}, neverAborted);
 		expect(await answer('apps/v1beta1', 'Deployment')).toEqual({
 			ok: true,
-			value: {
-				kind: 'refused',
-				code: 'not-found',
-				message: 'no matches for kind "Deployment" in version "apps/v1beta1"',
-				verb: null,
-			},
+			value: {kind: 'refused', code: 'not-found', message: wording('apps/v1beta1'), verb: null},
 		});
 		expect(await answer('metrics.k8s.io/v1beta1', 'PodMetrics')).toMatchObject({
 			ok: true,

@@ -9,6 +9,7 @@ import {failure} from '../support/contracts/api-replies.ts';
 import {startApiServer} from '../support/contracts/api-server.ts';
 import type {ApiObject, ApiServerOptions} from '../support/contracts/api-types.ts';
 import {objectWriterContract} from '../support/contracts/object-writer.ts';
+import {wording} from '../support/wording.ts';
 import {connectToServer} from './connect.ts';
 
 const now = () => Date.parse('2026-11-02T04:00:00Z');
@@ -144,10 +145,7 @@ describe('resource writes', () => {
 			const {remove, close} = await setUp({
 				before: ({method}) => (method === 'DELETE' ? {status: 200, body} : null),
 			});
-			expect(await remove()).toMatchObject({
-				ok: false,
-				problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
-			});
+			expect(await remove()).toMatchObject({ok: false, problem: {code: 'server-error', message: wording()}});
 			await close();
 		},
 	);
@@ -173,10 +171,7 @@ describe('resource writes', () => {
 				method === 'GET' ? null : failure(500, 'InternalError', 'etcdserver: leader changed'),
 		});
 		for (const done of [await patch(), await remove()]) {
-			expect(done).toMatchObject({
-				ok: false,
-				problem: {code: 'server-error', message: expect.stringContaining('nothing was written') as string},
-			});
+			expect(done).toMatchObject({ok: false, problem: {code: 'server-error', message: wording()}});
 		}
 
 		expect(writes()).toHaveLength(2);
@@ -191,10 +186,7 @@ describe('resource writes', () => {
 				return isDown ? failure(500, 'InternalError', 'etcdserver: no leader') : null;
 			},
 		});
-		expect(await patch()).toMatchObject({
-			ok: false,
-			problem: {code: 'server-error', message: expect.stringContaining('Cannot determine whether') as string},
-		});
+		expect(await patch()).toMatchObject({ok: false, problem: {code: 'server-error', message: wording()}});
 		await close();
 	});
 

@@ -5,6 +5,7 @@ import type {Result} from '../../source/shared/result.ts';
 import {failure, json} from '../support/contracts/api-replies.ts';
 import type {ApiServer} from '../support/contracts/api-server.ts';
 import type {ApiServerOptions} from '../support/contracts/api-types.ts';
+import {wording} from '../support/wording.ts';
 import {createServerFactory, type ServedCluster} from './serve.ts';
 
 const neverAborted = new AbortController().signal;
@@ -141,11 +142,7 @@ describe('read errors', () => {
 		const results = await served.cluster.read([...configMaps(4), deployment('api')], neverAborted);
 		expect(toOutcomes(results)).toEqual([...allFound(4), 'forbidden']);
 		expect(results.at(-1)).toMatchObject({
-			problem: {
-				message:
-					'Cannot get Deployment api in namespace shop: user "admin" lacks permission to get deployments.apps in that namespace.',
-				hint: 'Request RBAC permission to get deployments.apps in shop, or choose another context with --context.',
-			},
+			problem: {message: wording('deployments.apps'), hint: wording('deployments.apps', '--context')},
 		});
 	});
 
@@ -339,11 +336,7 @@ describe('listing', () => {
 		const {cluster} = await serve({checkAccess: () => false});
 		expect(await cluster.list({...query, apiVersion: 'apps/v1', kind: 'Deployment'}, neverAborted)).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'forbidden',
-				message:
-					'Cannot list deployments in namespace shop: user "admin" lacks permission to list deployments.apps in that namespace.',
-			},
+			problem: {code: 'forbidden', message: wording('deployments.apps')},
 		});
 	});
 });

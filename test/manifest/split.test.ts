@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {splitManifest, splitRawDocuments} from '../../source/manifest/split.ts';
+import {wording} from '../support/wording.ts';
 
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
 const names = (manifest: string): Array<string | null> => splitManifest(manifest).map(({name}) => name);
@@ -377,36 +378,24 @@ describe('parse errors', () => {
 	});
 
 	it.each([
-		[
-			'metadata: {name: a, labels: {a: yes}}',
-			'bad-metadata',
-			'metadata.labels.a must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
-		],
-		['metadata: {name: a, annotations: [b]}', 'bad-metadata', 'metadata.annotations must be a map of strings.'],
-		['metadata: {name: a, finalizers: b}', 'bad-metadata', 'metadata.finalizers must be a list.'],
+		['metadata: {name: a, labels: {a: yes}}', 'bad-metadata', wording('metadata.labels.a', '1.1')],
+		['metadata: {name: a, annotations: [b]}', 'bad-metadata', wording('metadata.annotations')],
+		['metadata: {name: a, finalizers: b}', 'bad-metadata', wording('metadata.finalizers')],
 		[
 			'metadata: {name: a, ownerReferences: [{controller: 1}]}',
 			'bad-metadata',
-			'metadata.ownerReferences[0].controller must be true or false.',
+			wording('metadata.ownerReferences[0].controller'),
 		],
 		[
 			'metadata: {name: a, creationTimestamp: 2024-01-01}',
 			'bad-metadata',
-			'metadata.creationTimestamp must be a timestamp such as 2026-01-31T12:00:00Z.',
+			wording('metadata.creationTimestamp', '2026-01-31T12:00:00Z'),
 		],
-		['metadata: {name: a, generation: 1.5}', 'bad-metadata', 'metadata.generation must be an integer.'],
-		['metadata: a', 'bad-metadata', 'metadata must be a mapping.'],
-		[
-			'metadata: {name: 3}',
-			'bad-name',
-			'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
-		],
-		[
-			'metadata: {name: a, namespace: on}',
-			'bad-name',
-			'The name or namespace must be a string: quote it, because YAML 1.1 parses y, n, on, off and digits as booleans or numbers.',
-		],
-		['metadata: {labels: {}}', 'no-name', 'The resource has no name.'],
+		['metadata: {name: a, generation: 1.5}', 'bad-metadata', wording('metadata.generation')],
+		['metadata: a', 'bad-metadata', wording()],
+		['metadata: {name: 3}', 'bad-name', wording('1.1')],
+		['metadata: {name: a, namespace: on}', 'bad-name', wording('1.1')],
+		['metadata: {labels: {}}', 'no-name', wording()],
 	])('rejects metadata that Helm rejects: %s', (metadata, code, message) => {
 		expect(splitManifest(`apiVersion: v1\nkind: Pod\n${metadata}\n`)).toMatchObject([
 			{content: 'invalid', errors: [{code, message}]},

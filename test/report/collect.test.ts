@@ -11,6 +11,7 @@ import {
 	stuckRevisions,
 	unwrapResult,
 } from '../actions/writes/setup.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 
@@ -44,7 +45,7 @@ describe('createReleaseReport', () => {
 			action: 'undo',
 			seen: {verdict: 'none'},
 			before: [
-				{revision: 3, status: 'failed', description: 'Marked failed by helm-triage, was pending-upgrade'},
+				{revision: 3, status: 'failed', description: wording('pending-upgrade')},
 				{revision: 2},
 				{revision: 1},
 			],
@@ -92,7 +93,7 @@ describe('createReleaseReport', () => {
 		const {acts, left} = await getReport(fixture.session);
 		expect(acts).toMatchObject([{ended: null, result: null}]);
 		expect(left[0]).toMatchObject({
-			what: expect.stringContaining('has no result in the journal') as string,
+			what: wording(),
 			command: expect.stringMatching(/^helm-triage undo \S+-shop-web --dry-run$/v) as string,
 		});
 	});

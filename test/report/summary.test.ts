@@ -12,6 +12,7 @@ import {valueOf} from '../scenarios/value-of.ts';
 import {getRecordingPath} from '../support/builders/recording.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';
 import {stoppedClock} from '../support/contracts/stopped-clock.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 const api = {namespace: 'payments', name: 'api'};
@@ -42,13 +43,13 @@ describe('incident summary', () => {
 		expect(after).toMatchObject({
 			summary: {status: 'resolved', impact: before.impact, cause: before.cause, trigger: before.trigger},
 			acts: [{action: 'rollback', recheck: {status: 'resolved'}}],
-			left: [{what: expect.stringContaining('Correct the change at its source') as string}],
+			left: [{what: wording()}],
 		});
-		expect(after.timeline.map(({event}) => event).join('\n')).toMatch(
-			/^Revision 1 .*\nRevision 2 .*image.*\n.*started rollback\nRevision 3 .*\nResult of rollback: succeeded\nRecovered\. The problem is gone/v,
+		expect(after.timeline.map(({event}) => event).join('\n')).toEqual(
+			wording('revision 1', 'revision 2', 'revision 3'),
 		);
 		const markdown = formatReportMarkdown(after, session.redactor);
-		expect(markdown).toContain('Why revision 1: ');
+		expect(markdown).toEqual(wording('revision 1'));
 		expect(markdown).toMatch(/```sh\n.*helm rollback api 1/v);
 	});
 

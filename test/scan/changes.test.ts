@@ -75,7 +75,7 @@ describe('changes', () => {
 
 	it('uses the pods when a deployed release broke', async () => {
 		const {anchor} = await list(await demoSession({}, undefined, 'not-ready-helm4'), '--around', 'payments/api');
-		expect(anchor).toBe('the first pod of payments/api became unready');
+		expect(anchor).toMatchInlineSnapshot(`"the first pod of payments/api became unready"`);
 	});
 
 	it.each([

@@ -10,6 +10,7 @@ import {cli} from '../cli/command-line.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {buildHistory, buildStored} from '../support/builders/record.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 const options = {kubeMinor: null};
@@ -90,7 +91,7 @@ describe('scan', () => {
 
 	it('lists informational findings on one line per rule', async () => {
 		const {stdout} = await cli(['scan'], await openRecording('uninstalled-kept-helm4'));
-		expect(stdout).toContain('Info\n  Uninstalled, history kept: payments/api\n');
+		expect(stdout).toEqual(wording('payments/api'));
 	});
 
 	it('redacts a secret that only the release identifies', async () => {

@@ -8,6 +8,7 @@ import type {Session} from '../../source/session/types.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
@@ -139,9 +140,7 @@ describe('recorded incidents', () => {
 				['mark-failed', 'medium'],
 				['rollback', 'high'],
 			]);
-			expect(triage.findings[0]?.evidence.map(({what}) => what)).toContain(
-				'4 of 4 resources already match revision 2',
-			);
+			expect(triage.findings[0]?.evidence.map(({what}) => what)).toEqual(wording('revision 2'));
 		},
 	);
 
@@ -175,9 +174,7 @@ describe('recorded incidents', () => {
 				triageRelease(await open(name), {namespace: 'payments', name: 'api', live: true}, signal),
 			);
 			expect(triage).toMatchObject({verdict: 'stale', recommended: {id: 'rollback', revision: 1, risk: 'low'}});
-			expect(triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toMatch(
-				/pod api-\S+: container web is running but not ready/v,
-			);
+			expect(triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toEqual(wording());
 			expect(triage.findings[0]?.cause).toMatchObject({
 				code: 'pod-not-ready',
 				resource: {kind: 'Deployment', name: 'api'},

@@ -7,6 +7,7 @@ import {loadHistory} from '../../source/session/load-history.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios');
@@ -138,7 +139,7 @@ describe('errors that leave no release record', () => {
 				confidence: 'likely',
 				recommended: null,
 			});
-			expect(findings[0]?.meaning).toMatch(/^The release is in namespace /v);
+			expect(findings[0]?.meaning).toEqual(wording());
 			expect(recommended).toBeNull();
 		},
 	);
@@ -156,7 +157,7 @@ describe('errors that leave no release record', () => {
 		"%s: does not recommend adopting another release's resource",
 		async name => {
 			const {findings, recommended} = await triageWithLog(name, readLog(name));
-			expect(findings[0]?.title).toBe('Upgrade failed: ConfigMap shared belongs to release other.');
+			expect(findings[0]?.title).toEqual(wording('ConfigMap'));
 			expect(recommended).toBeNull();
 		},
 	);

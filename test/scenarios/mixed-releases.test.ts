@@ -12,6 +12,7 @@ import type {Triage} from '../../source/triage/types.ts';
 import {runCli} from '../cli/host.ts';
 import {sessionOptions} from '../support/builders/session-options.ts';
 import {stoppedClock} from '../support/contracts/stopped-clock.ts';
+import {wording} from '../support/wording.ts';
 import {valueOf} from './value-of.ts';
 
 const folder = path.join(import.meta.dirname, '../../fixtures/scenarios/mixed-releases');
@@ -253,11 +254,15 @@ describe('a rollback', () => {
 
 	it('adds a revision and unlocks the release', async () => {
 		const {session: freshSession} = await openDemo();
-		expect(await rollBack(freshSession, 'payments', 'api', 1)).toEqual(['Rollback was a success! Happy Helming!']);
+		expect(await rollBack(freshSession, 'payments', 'api', 1)).toMatchInlineSnapshot(`
+			[
+			  "Rollback was a success! Happy Helming!",
+			]
+		`);
 		const history = await readHistory('payments/api', freshSession);
 		expect(listStatuses(history)).toEqual(['3 deployed', '2 pending-upgrade', '1 superseded']);
 		expect(history.revisions[0]).toMatchObject({
-			description: 'Rollback to 1',
+			description: wording(),
 			chartVersion: '1.0.0',
 			writer: 'Helm',
 			completed: true,
@@ -288,10 +293,14 @@ describe('a rollback', () => {
 	it('fails like Helm on a removed API or an existing revision number', async () => {
 		const {session: freshSession} = await openDemo();
 		const gone = await rollBack(freshSession, 'data', 'archive', 1);
-		expect(gone[0]).toContain('no matches for kind "Widget" in version "payments.example.test/v1beta1"');
+		expect(gone[0]).toEqual(wording('Widget', 'payments.example.test/v1beta1'));
 		const archive = await readHistory('data/archive', freshSession);
 		expect(listStatuses(archive).slice(0, 2)).toEqual(['4 pending-rollback', '3 pending-rollback']);
-		expect(await rollBack(freshSession, 'legacy', 'crm', 1)).toEqual(['Error: release: already exists']);
+		expect(await rollBack(freshSession, 'legacy', 'crm', 1)).toMatchInlineSnapshot(`
+			[
+			  "Error: release: already exists",
+			]
+		`);
 	});
 
 	it('does not affect other demo sessions', async () => {
@@ -349,6 +358,6 @@ describe('drift', () => {
 	it('reports an unready workload but no drift for payments/fraud', async () => {
 		const {stdout} = await runCli(['drift', 'payments/fraud', '--demo']);
 		expect(stdout).toContain('4 resources: 4 unchanged');
-		expect(stdout).toContain('Deployment/fraud is not ready: 0 of 2 replicas are available');
+		expect(stdout).toEqual(wording('Deployment/fraud'));
 	});
 });

@@ -7,6 +7,7 @@ import {triageRelease} from '../../source/triage/pipeline.ts';
 import type {OptionId, Risk, Triage} from '../../source/triage/types.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 import {valueOf} from './value-of.ts';
 
 const {signal} = new AbortController();
@@ -184,7 +185,7 @@ describe.each([3, 4])('recorded with Helm %i', major => {
 			recommended: null,
 			findings: [{row: 'operation-in-progress', options: [{id: 'wait'}]}],
 		});
-		expect(triage.findings[0]?.meaning).toMatch(/^Wait: it is considered stale in 1\d min\./v);
+		expect(triage.findings[0]?.meaning).toEqual(wording());
 	});
 
 	it('compares live images with both revisions', async () => {
@@ -194,6 +195,6 @@ describe.each([3, 4])('recorded with Helm %i', major => {
 			[1, 'deployed'],
 		]);
 		expect(match.every(({images}) => images.length > 0 && images.every(({live}) => live !== null))).toBe(true);
-		expect(findings[0]?.evidence.map(({what}) => what)).toContain('4 of 4 resources already match revision 2');
+		expect(findings[0]?.evidence.map(({what}) => what)).toEqual(wording('revision 2'));
 	});
 });

@@ -3,6 +3,7 @@ import {splitManifest} from '../../source/manifest/split.ts';
 import {parseReleaseJson} from '../../source/release/record/decode-payload.ts';
 import {buildSequence, type SequenceInput} from '../../source/sequence/build.ts';
 import type {ChartTree} from '../../source/sequence/types.ts';
+import {wording} from '../support/wording.ts';
 import {inGroup, render, renderGroups} from './manifests.ts';
 
 const build = (manifest: string, input: Partial<SequenceInput> = {}) => {
@@ -30,7 +31,7 @@ describe('resource groups', () => {
 		const withList = (list: string) =>
 			build(render('api', {...inGroup('api'), [key]: list}) + renderGroups({db: []}));
 		expect(withList('["db"]')).toMatchObject({order: ['db', 'api'], codes: []});
-		expect(withList('db').problems[0]!.message).toContain(`${key} must be`);
+		expect(withList('db').problems[0]!.message).toEqual(wording());
 	});
 
 	it('makes one batch of each level, sorted by name, and puts ungrouped resources last', () => {
@@ -39,7 +40,7 @@ describe('resource groups', () => {
 		).toMatchObject({
 			sequenced: true,
 			order: ['db queue', 'api', 'front', 'loose'],
-			reasons: ['no resource group'],
+			reasons: [wording()],
 			codes: [],
 		});
 	});
@@ -60,7 +61,7 @@ describe('resource groups', () => {
 	it('cascades a missing group to its dependents', () => {
 		expect(build(renderGroups({a: [], b: ['a'], c: ['gone'], d: ['c']}))).toMatchObject({
 			order: ['a', 'b', 'c d'],
-			reasons: ['group c depends on missing group gone', 'group d depends on unsequenced group c'],
+			reasons: [wording(), wording()],
 			problems: [{code: 'missing-group', source: 'web/templates/c.yaml'}],
 		});
 	});

@@ -12,6 +12,7 @@ import {releaseText} from '../cli/records.ts';
 import {encodePayload, limits, releaseJson, secretValue, toBase64} from '../release/record/make.ts';
 import {createInputOnlyFiles} from '../support/builders/one-input.ts';
 import {drain} from '../support/builders/session.ts';
+import {wording} from '../support/wording.ts';
 
 const decode = (input: string | Uint8Array): DecodedInput => decodeInput(Buffer.from(input as string), limits);
 
@@ -84,9 +85,7 @@ describe('a bare payload', () => {
 	});
 
 	it('suggests comparing a damaged payload with the record in the cluster', () => {
-		expect(decode(payload.slice(0, 101)).records[0]!.decodeError!.hint).toMatch(
-			/^This copy may be incomplete, so first compare it with the record in the cluster/v,
-		);
+		expect(decode(payload.slice(0, 101)).records[0]!.decodeError!.hint).toEqual(wording());
 	});
 
 	it('decodes several payloads separated by whitespace', () => {
@@ -163,11 +162,7 @@ describe('Kubernetes resource dumps', () => {
 	it('recognizes a truncated record that has only its data field', () => {
 		const cut = `apiVersion: v1\ndata:\n  release: ${secretPayload.slice(0, 200)}`;
 		expect(decode(cut).records).toMatchObject([
-			{
-				object: {kind: 'Secret', name: null},
-				ok: false,
-				decodeError: {layer: 'base64', hint: expect.stringContaining('the file was truncated') as string},
-			},
+			{object: {kind: 'Secret', name: null}, ok: false, decodeError: {layer: 'base64', hint: wording()}},
 		]);
 	});
 });

@@ -4,6 +4,7 @@ import {findSameNameReleases} from '../../source/session/find-release.ts';
 import {fail} from '../../source/shared/result.ts';
 import {buildStored} from '../support/builders/record.ts';
 import {buildSession} from '../support/builders/session.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 const currentRelease = {namespace: 'shop', name: 'web', revision: null, driver: 'secret'} as const;
@@ -42,7 +43,7 @@ describe('findSameNameReleases', () => {
 		expect(await findMatches({narrowedTo: 'shop'}, [])).toMatchObject({
 			known: false,
 			why: 'forbidden',
-			verb: 'list secrets in all namespaces',
+			verb: wording(),
 		});
 		expect(await findMatches({readErrors: [fail('forbidden', 'You may not.').problem]}, [])).toMatchObject({
 			known: false,

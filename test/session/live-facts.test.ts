@@ -9,6 +9,7 @@ import {fail} from '../../source/shared/result.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 const openScenario = async (name: string): Promise<Session> =>
@@ -39,12 +40,10 @@ describe('live resources during triage', () => {
 		});
 		const found = await triage({...session, backend: 'cluster'});
 		expect(found).toMatchObject({verdict: 'cannot-tell', recommended: null});
-		expect(found.findings[0]?.title).toBe(
-			'Upgrade to revision 2 is pending: cannot determine whether it finished.',
+		expect(found.findings[0]?.title).toMatchInlineSnapshot(
+			`"Upgrade to revision 2 is pending: cannot determine whether it finished."`,
 		);
-		expect(found.findings[0]?.evidence.map(({what}) => what).join(' ')).toMatch(
-			/missing permissions: .*get Deployment/v,
-		);
+		expect(found.findings[0]?.evidence.map(({what}) => what).join(' ')).toEqual(wording());
 		expect(found.unknown.map(({verb}) => verb)).toContain('get Deployment');
 	});
 
@@ -54,7 +53,7 @@ describe('live resources during triage', () => {
 		});
 		const found = await triage({...session, backend: 'cluster'});
 		expect(found.findings).toEqual([]);
-		expect(found.unknown.map(({what}) => what)).toContain('drift from the stored manifest: read failed');
+		expect(found.unknown.map(({what}) => what)).toEqual(wording());
 	});
 
 	it('diagnoses from records alone when a snapshot has no live resources', async () => {

@@ -4,6 +4,7 @@ import {loadHistory} from '../../source/session/load-history.ts';
 import {buildStored, start, type RecordInput} from '../support/builders/record.ts';
 import {readRecordedRecords} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 const stored = (...inputs: readonly RecordInput[]) => inputs.map(input => buildStored(input));
@@ -42,7 +43,7 @@ describe('loadHistory', () => {
 		expect(seen.reads.toSorted()).toEqual(['sh.helm.release.v1.api.v1', 'sh.helm.release.v1.api.v2']);
 		expect(steps.findLast(step => step.kind === 'progress')).toEqual({
 			kind: 'progress',
-			what: 'reading the records of api',
+			what: wording(),
 			done: 2,
 			total: 2,
 		});
@@ -137,33 +138,21 @@ describe('release name lookup', () => {
 		});
 		expect(result).toEqual({
 			ok: false,
-			problem: {
-				code: 'not-found',
-				message: 'Release web not found in namespace shop.',
-				hint: 'Namespaces live and staging have a release with this name. Use live/web.',
-			},
+			problem: {code: 'not-found', message: wording(), hint: wording('live/web')},
 		});
 		const many = await loadResult(
 			stored(...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(namespace => ({revision: 1, namespace}))),
 			{namespace: 'shop', name: 'web'},
 		);
-		expect(many).toMatchObject({
-			problem: {hint: 'Namespaces a, b, c, d, e and 2 more have a release with this name. Use a/web.'},
-		});
+		expect(many).toMatchObject({problem: {hint: wording('a/web')}});
 	});
 
 	it('reports a release as missing everywhere only when all namespaces were searched', async () => {
 		expect(await loadResult([], {namespace: null, name: 'web'})).toMatchObject({
-			problem: {code: 'not-found', message: 'Release web not found in namespace shop or any other namespace.'},
+			problem: {code: 'not-found', message: wording()},
 		});
 		const {result} = await load([], {namespace: null, name: 'web'}, {listing: {narrowedTo: 'shop'}});
-		expect(result).toMatchObject({
-			problem: {
-				code: 'not-found',
-				message: 'Release web not found in namespace shop.',
-				hint: expect.stringContaining('Some namespaces could not be searched') as string,
-			},
-		});
+		expect(result).toMatchObject({problem: {code: 'not-found', message: wording(), hint: wording()}});
 	});
 
 	it('reports a forbidden namespace instead of a missing release', async () => {

@@ -7,6 +7,7 @@ import {getRecordResource} from '../../source/release/storage/reader.ts';
 import {runReflector} from '../../source/session/reflector.ts';
 import {ok} from '../../source/shared/result.ts';
 import {connectToServer} from '../kubernetes/connect.ts';
+import {wording} from '../support/wording.ts';
 
 type Reply = (response: ServerResponse) => unknown;
 
@@ -80,7 +81,7 @@ it('resumes from the last complete event after a broken connection', async () =>
 			response.socket!.end();
 		}),
 	);
-	expect(log.slice(2)).toEqual(['live', 'changed', 'offline since 0', 'wait 500', 'watch from 101']);
+	expect(log.slice(2)).toEqual(['live', 'changed', wording(), 'wait 500', 'watch from 101']);
 });
 
 it.each([
@@ -96,7 +97,7 @@ it('backs off, keeps the time of the first failure, and recovers', async () => {
 	expect(log.filter(line => line.startsWith('wait'))).toEqual(
 		[500, 1000, 2000, 4000, 8000, 8000, 500].map(delay => `wait ${delay}`),
 	);
-	expect([...new Set(log.filter(line => /offline|live/v.test(line)))]).toEqual(['offline since 0', 'live']);
+	expect([...new Set(log.filter(line => /offline|live/v.test(line)))]).toEqual([wording(), 'live']);
 });
 
 it.each([

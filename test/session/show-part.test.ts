@@ -13,6 +13,7 @@ import {buildStored} from '../support/builders/record.ts';
 import {readRecordedRecords} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 
 const neverAborted = new AbortController().signal;
 const recoverInput: RecoverValuesInput = {
@@ -37,7 +38,7 @@ describe('recovering the values of a revision', () => {
 			ok: true,
 			value: {
 				release: {namespace: 'payments', name: 'api', revision: 1},
-				file: 'demo memory, values-1.yaml',
+				file: wording('values-1.yaml'),
 				keys: 3,
 				decodeError: null,
 			},
@@ -56,7 +57,7 @@ describe('recovering the values of a revision', () => {
 				person: 'ada',
 				release: 'payments/api',
 				action: 'recover',
-				step: 'values of revision 1',
+				step: wording('revision 1'),
 				result: 'started',
 				reason: 'to values-1.yaml',
 			},
@@ -64,9 +65,9 @@ describe('recovering the values of a revision', () => {
 				person: 'ada',
 				release: 'payments/api',
 				action: 'recover',
-				step: 'values of revision 1',
+				step: wording('revision 1'),
 				result: 'written',
-				reason: 'to demo memory, values-1.yaml',
+				reason: wording('values-1.yaml'),
 			},
 		]);
 		expect(JSON.stringify(memory.files.journalled)).not.toMatch(/green|not-a-real/v);
@@ -82,7 +83,7 @@ describe('recovering the values of a revision', () => {
 		};
 
 		expect(await again(false)).toMatchObject({ok: false, problem: {code: 'usage'}});
-		expect(memory.files.journalled.at(-1)).toMatchObject({step: 'values of revision 2', result: 'not written'});
+		expect(memory.files.journalled.at(-1)).toMatchObject({step: wording('revision 2'), result: 'not written'});
 		expect(memory.files.saved.get('values-1.yaml')).toContain('green');
 		expect(await again(true)).toMatchObject({ok: true});
 		expect(memory.files.saved.get('values-1.yaml')).not.toContain('green');
@@ -150,7 +151,7 @@ describe('revision selection', () => {
 		const {result} = await show(twoRevisions, {revision: 7});
 		expect(result).toEqual({
 			ok: false,
-			problem: {code: 'not-found', message: 'Release api has no revision 7.', hint: 'Available revisions: 2, 1.'},
+			problem: {code: 'not-found', message: wording('revision 7'), hint: wording()},
 		});
 	});
 

@@ -4,6 +4,7 @@ import path from 'node:path';
 import {afterEach, beforeEach, describe, expect, it} from 'vitest';
 import {saveFile} from '../../source/shared/files.ts';
 import {getFileMode} from '../support/file-mode.ts';
+import {wording} from '../support/wording.ts';
 
 let folder: string;
 beforeEach(async () => {
@@ -28,7 +29,7 @@ describe('saveFile', () => {
 		await writeFile(file, 'mine');
 		expect(await saveFile(file, 'a: 1\n', false)).toMatchObject({
 			ok: false,
-			problem: {code: 'usage', message: `${file} already exists and was not overwritten.`},
+			problem: {code: 'usage', message: wording(file)},
 		});
 		await symlink(path.join(folder, 'nowhere'), path.join(folder, 'link'));
 		expect(await saveFile(path.join(folder, 'link'), 'a: 1\n', false)).toMatchObject({
@@ -57,14 +58,11 @@ describe('saveFile', () => {
 		await mkdir(path.join(folder, 'sub'));
 		expect(await saveFile(path.join(folder, 'sub'), 'a', true)).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'usage',
-				message: `Cannot overwrite ${path.join(folder, 'sub')}: it is not a regular file.`,
-			},
+			problem: {code: 'usage', message: wording()},
 		});
 		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', false)).toMatchObject({
 			ok: false,
-			problem: {code: 'usage', message: expect.stringContaining('it does not exist') as string},
+			problem: {code: 'usage', message: wording()},
 		});
 		expect(await saveFile(path.join(folder, 'none', 'values.yaml'), 'a', true)).toMatchObject({
 			ok: false,

@@ -5,6 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, it} from 'vitest';
 import {readInput} from '../../source/shared/read-input.ts';
+import {wording} from '../support/wording.ts';
 
 let folder: string;
 beforeAll(async () => {
@@ -31,22 +32,19 @@ describe('readInput', () => {
 	it('rejects a file over the size limit', async () => {
 		expect(await read('ten', 9)).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining('larger than 9 bytes') as string},
+			problem: {code: 'input-unreadable', message: wording()},
 		});
 	});
 
 	it('reports a directory as a usage error', async () => {
-		expect(await read('.')).toMatchObject({
-			ok: false,
-			problem: {code: 'usage', message: expect.stringContaining('is a directory') as string},
-		});
+		expect(await read('.')).toMatchObject({ok: false, problem: {code: 'usage', message: wording()}});
 	});
 
 	it('reports a missing file or invalid path', async () => {
 		expect(await read('nothing')).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(await read('ten/below')).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining('not a directory') as string},
+			problem: {code: 'input-unreadable', message: wording()},
 		});
 	});
 

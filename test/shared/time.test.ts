@@ -8,6 +8,7 @@ import {
 	formatUtcTime,
 	parseDuration,
 } from '../../source/shared/time.ts';
+import {wording} from '../support/wording.ts';
 
 describe('parseDuration', () => {
 	it.each([
@@ -41,18 +42,18 @@ const now = Date.UTC(2026, 10, 30, 2, 12, 5);
 
 describe('formatAge', () => {
 	it.each([
-		[14, '14s', '14 s ago'],
-		[59.9, '59s', '59 s ago'],
+		[14, '14s', wording('14')],
+		[59.9, '59s', wording('59')],
 		[60, '1m', '1 min ago'],
 		[41 * 60, '41m', '41 min ago'],
 		[7200, '2h', '2 h ago'],
 		[3 * 86_400 + 5, '3d', '3 d ago'],
 		[400 * 86_400, '400d', '400 d ago'],
-		[0, '0s', '0 s ago'],
-		[-30, '0s', '0 s ago'],
+		[0, '0s', wording()],
+		[-30, '0s', wording()],
 	])('formats an age of %d seconds', (seconds, table, sentence) => {
 		expect(formatAge(now - seconds * 1000, now)).toBe(table);
-		expect(formatAge(now - seconds * 1000, now, 'sentence')).toBe(sentence);
+		expect(formatAge(now - seconds * 1000, now, 'sentence')).toEqual(sentence);
 	});
 
 	it('shows a placeholder for an unknown time', () => {

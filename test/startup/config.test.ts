@@ -26,8 +26,8 @@ describe('parseConfigBytes', () => {
 	});
 
 	it('rejects binary data and invalid UTF-8 with the line and column', () => {
-		expect(getErrorMessage(new Uint8Array([0, 1, 2]))).toBe(
-			'config-invalid: /etc/config.yaml:1:1: not a text file',
+		expect(getErrorMessage(new Uint8Array([0, 1, 2]))).toMatchInlineSnapshot(
+			`"config-invalid: /etc/config.yaml:1:1: not a text file"`,
 		);
 		expect(getErrorMessage(Buffer.from('# fine\n# caf\u{E9}', 'latin1'))).toBe(
 			'config-invalid: /etc/config.yaml:2:6: invalid UTF-8',
@@ -35,8 +35,8 @@ describe('parseConfigBytes', () => {
 	});
 
 	it('reports up to 20 errors at once, one per line', () => {
-		expect(getErrorMessage(bytes('drift: 1'))).toBe(
-			'config-invalid: /etc/config.yaml:1:8: drift is the number 1; expected a mapping',
+		expect(getErrorMessage(bytes('drift: 1'))).toMatchInlineSnapshot(
+			`"config-invalid: /etc/config.yaml:1:8: drift is the number 1; expected a mapping"`,
 		);
 		expect(getErrorMessage(bytes('drift: 1\nrunbook: 2'))).toBe(
 			[

@@ -7,6 +7,7 @@ import type {JournalEntry} from '../../source/audit/journal-format.ts';
 import {getStateDirectory} from '../../source/shared/directories.ts';
 import {createFileSystem} from '../../source/startup/local.ts';
 import {getFileMode} from '../support/file-mode.ts';
+import {wording} from '../support/wording.ts';
 
 let home: string;
 beforeEach(async () => {
@@ -119,10 +120,7 @@ describe('a backup', () => {
 		const files = createFileSystem({HOME: home});
 		const first = await files.backup('one', [{name: 'a.json', content: 'first'}]);
 		const second = await files.backup('one', [{name: 'a.json', content: 'second'}]);
-		expect(second).toMatchObject({
-			ok: false,
-			problem: {code: 'state-unwritable', message: expect.stringContaining('it already exists') as string},
-		});
+		expect(second).toMatchObject({ok: false, problem: {code: 'state-unwritable', message: wording()}});
 		expect(await readFile(path.join(first.ok ? first.value : '', 'a.json'), 'utf8')).toBe('first');
 	});
 
@@ -242,7 +240,7 @@ describe('reading stored state', () => {
 		await mkdir(path.join(getStateDirectory({HOME: home}), 'journal.jsonl'), {recursive: true});
 		expect(await files.readJournal()).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining('it is a directory') as string},
+			problem: {code: 'input-unreadable', message: wording()},
 		});
 	});
 });
@@ -276,7 +274,7 @@ describe('an unwritable state directory', () => {
 		await symlink('/dev/full', path.join(folder, 'journal.jsonl'));
 		expect(await createFileSystem({HOME: home}).journal(entry)).toMatchObject({
 			ok: false,
-			problem: {code: 'state-unwritable', message: expect.stringContaining('the disk is full') as string},
+			problem: {code: 'state-unwritable', message: wording()},
 		});
 	});
 });

@@ -3,6 +3,7 @@ import {triage} from '../../source/triage/evaluate.ts';
 import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 
 const diagnose = (...records: readonly RecordInput[]) => triage(buildFacts(buildHistory(...records)));
 const diagnoseFailure = (error: string) =>
@@ -12,7 +13,7 @@ it('puts the rejected field and the reason in the headline', () => {
 	const {findings} = diagnoseFailure(
 		'1 error occurred:\n\t* Service "web" is invalid: spec.ports[0].port: Invalid value: 0: must be positive',
 	);
-	expect(findings[0]?.title).toContain('Service web is invalid: spec.ports[0].port: must be positive');
+	expect(findings[0]?.title).toEqual(wording('spec.ports[0].port'));
 });
 
 it.each([

@@ -15,6 +15,7 @@ import {
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 
@@ -107,7 +108,7 @@ describe('ownership', () => {
 		);
 		expect(triage.findings[0]).toMatchObject({row: 'ownership-refused', recommended: 'adopt'});
 		expect(triage.findings[0]?.evidence).toContainEqual({
-			what: 'live resource: it has no Helm ownership metadata, owner reference or managing tool',
+			what: wording(),
 			where: 'ConfigMap/payments/api-config',
 			seen: true,
 			revision: null,
@@ -347,7 +348,7 @@ describe('GitOps owners', () => {
 			ok(kind === 'HelmChart' ? [chart] : []),
 		);
 		expect(await collectClusterFacts(session)).toMatchObject({
-			owners: [{tool: 'k3s', mark: 'HelmChart kube-system/api manages this release', where: 'live resources'}],
+			owners: [{tool: 'k3s', mark: wording('HelmChart', 'kube-system/api'), where: 'live resources'}],
 		});
 	});
 
@@ -362,7 +363,7 @@ describe('GitOps owners', () => {
 			return namespace === null ? forbidden : ok([{metadata: {name: 'api', namespace: 'payments'}}]);
 		});
 		expect(await collectClusterFacts(session)).toMatchObject({
-			owners: [{tool: 'flux', mark: 'HelmRelease payments/api manages this release'}],
+			owners: [{tool: 'flux', mark: wording('HelmRelease', 'payments/api')}],
 		});
 		expect(requests).toEqual([null, 'payments']);
 	});

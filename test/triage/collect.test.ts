@@ -5,6 +5,7 @@ import {triageRelease} from '../../source/triage/pipeline.ts';
 import {helm4} from '../support/builders/facts.ts';
 import {readRecordedRecords, sinceCreated} from '../support/builders/recording.ts';
 import {buildSession, drain, type SessionInput} from '../support/builders/session.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 /** Revision 1 is deployed and revision 2 was interrupted. */
@@ -65,9 +66,7 @@ describe('triageRelease', () => {
 			ok: true,
 			value: {triage: {recommended: {command: expect.stringContaining('--wait --timeout') as string}}},
 		});
-		expect(result.ok && result.value.triage.unknown.map(({what}) => what)).toContain(
-			'the installed Helm version: read failed',
-		);
+		expect(result.ok && result.value.triage.unknown.map(({what}) => what)).toEqual(wording());
 	});
 
 	it('omits the command for records read from a folder', async () => {

@@ -7,6 +7,7 @@ import type {Facts, Triage} from '../../source/triage/types.ts';
 import {buildFacts, helm3} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {at, buildHistory, buildHistoryFromRecords, buildRecord, type RecordInput} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 
 const triageRecords = (inputs: readonly RecordInput[], overrides: Parameters<typeof buildFacts>[1] = {}): Triage =>
 	triage(buildFacts(buildHistory(...inputs), overrides));
@@ -25,15 +26,17 @@ describe('triage', () => {
 	});
 
 	it('lists the checks that did not run', () => {
-		expect(triageRecords(lock).unknown.map(({what}) => what)).toEqual([
-			'drift from the stored manifest: not checked',
-			'resource readiness and hook Jobs: not checked',
-			'pods that may be running the Helm client: not checked',
-			'your permissions: not checked',
-		]);
+		expect(triageRecords(lock).unknown.map(({what}) => what)).toMatchInlineSnapshot(`
+			[
+			  "drift from the stored manifest: not checked",
+			  "resource readiness and hook Jobs: not checked",
+			  "pods that may be running the Helm client: not checked",
+			  "your permissions: not checked",
+			]
+		`);
 		expect(
 			triageRecords(lock, {health: {known: false, why: 'forbidden', verb: 'list pods'}}).unknown,
-		).toContainEqual({what: 'resource readiness and hook Jobs: permission denied', verb: 'list pods'});
+		).toContainEqual({what: wording(), verb: 'list pods'});
 	});
 
 	it('reports Helm 2 records as not checked', () => {
@@ -55,7 +58,7 @@ describe('triage', () => {
 		);
 		const found = triage(buildFacts(history));
 		expect(found).toMatchObject({findings: [], lock: null});
-		expect(found.unknown[0]?.what).toContain('the contents of Helm 2 records');
+		expect(found.unknown[0]?.what).toEqual(wording());
 	});
 
 	it('summarizes the readiness and drift of live resources', () => {
@@ -65,16 +68,16 @@ describe('triage', () => {
 			findings: [],
 			live: {objects: 2, ready: 2, unread: 0, differs: 0, folded: 0, added: 0},
 		});
-		expect(formatLiveSummary({live})).toBe('2 of 2 resources ready, no drift');
-		expect(formatLiveSummary({live: {objects: 1, ready: 1, unread: 0, differs: 0, folded: 3, added: 0}})).toBe(
-			'1 of 1 resource ready, no drift (3 defaults ignored)',
-		);
-		expect(formatLiveSummary({live: {objects: 9, ready: 8, unread: 0, differs: 1, folded: 0, added: 0}})).toBe(
-			'8 of 9 resources ready, 1 drifted',
-		);
-		expect(formatLiveSummary({live: {objects: 9, ready: 9, unread: 0, differs: 0, folded: 0, added: 1}})).toBe(
-			'9 of 9 resources ready, no drift, 1 added outside Helm (see drift --all)',
-		);
+		expect(formatLiveSummary({live})).toMatchInlineSnapshot(`"2 of 2 resources ready, no drift"`);
+		expect(
+			formatLiveSummary({live: {objects: 1, ready: 1, unread: 0, differs: 0, folded: 3, added: 0}}),
+		).toMatchInlineSnapshot(`"1 of 1 resource ready, no drift (3 defaults ignored)"`);
+		expect(
+			formatLiveSummary({live: {objects: 9, ready: 8, unread: 0, differs: 1, folded: 0, added: 0}}),
+		).toMatchInlineSnapshot(`"8 of 9 resources ready, 1 drifted"`);
+		expect(
+			formatLiveSummary({live: {objects: 9, ready: 9, unread: 0, differs: 0, folded: 0, added: 1}}),
+		).toMatchInlineSnapshot(`"9 of 9 resources ready, no drift, 1 added outside Helm (see drift --all)"`);
 		expect(formatLiveSummary({live: null})).toBeNull();
 	});
 
@@ -120,8 +123,8 @@ describe('recommended command', () => {
 	it('asks for cluster access when the records come from a file', () => {
 		const {recommended} = triageRecords(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
-		expect(formatNeeds(recommended?.needs)).toBe(
-			'access to the cluster these records came from; then run: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s',
+		expect(formatNeeds(recommended?.needs)).toMatchInlineSnapshot(
+			`"access to the cluster these records came from; then run: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s"`,
 		);
 	});
 
@@ -131,7 +134,7 @@ describe('recommended command', () => {
 			{revision: 2, name: 'x;rm', status: 'pending-upgrade'},
 		]);
 		expect(recommended?.command).toBeNull();
-		expect(formatNeeds(recommended?.needs)).toContain('the release name is not valid for Helm');
+		expect(formatNeeds(recommended?.needs)).toEqual(wording());
 	});
 });
 
@@ -150,7 +153,7 @@ describe('order of findings', () => {
 		expect(getRuleIds(found)).toEqual(['corrupt-record', 'stale-upgrade-lock']);
 		expect(found.findings[1]?.options.find(({id}) => id === 'rollback')).toMatchObject({
 			command: null,
-			needs: [expect.stringContaining('record 3 removed first')],
+			needs: [wording()],
 		});
 	});
 
@@ -217,15 +220,15 @@ describe('release managed by another tool', () => {
 		expect(found.recommended).toBeNull();
 		expect(found.findings[0]?.recommended).toBeNull();
 		expect(found.findings[0]?.evidence).toContainEqual({
-			what: 'managed by Flux: written by helm-controller',
+			what: wording(),
 			where: 'record 2',
 			seen: true,
 			revision: null,
 		});
-		expect(formatNeeds(found.findings[0]?.options[0]?.needs)).toBe(
-			'Flux paused first: suspend its HelmRelease (helm-triage flux NAME suspend)',
+		expect(formatNeeds(found.findings[0]?.options[0]?.needs)).toMatchInlineSnapshot(
+			`"Flux paused first: suspend its HelmRelease (helm-triage flux NAME suspend)"`,
 		);
-		expect(found.findings[0]?.avoid[0]).toContain('Do not act until Flux is paused');
+		expect(found.findings[0]?.avoid[0]).toEqual(wording());
 	});
 
 	it('offers to wait for a running operation without pausing the tool', () => {

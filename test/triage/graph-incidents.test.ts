@@ -9,6 +9,7 @@ import type {Triage} from '../../source/triage/types.ts';
 import {runCli} from '../cli/host.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 
 it.each([
 	['config-turned-into-hook-is-deleted', 'missing-configmap', 'ConfigMap/shop-config removed'],
@@ -36,7 +37,7 @@ it('recommends rolling back the release whose renamed port broke this one', asyn
 	const {findings, recommended} = JSON.parse(stdout) as Triage;
 	expect(findings[0]?.title).toContain('targetPort orders-main');
 	expect(findings[0]?.changes?.[0]?.after).toBe('order-k3x9q');
-	expect(recommended?.title).toMatch(/^Roll back release .*sqlproxy to revision 1/v);
+	expect(recommended?.title).toEqual(wording('revision 1'));
 });
 
 it('reports what the diagnosis of another release finds', async () => {

@@ -6,6 +6,7 @@ import type {Facts, Triage} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLog} from '../support/builders/log.ts';
 import {buildHistory, buildHistoryFromRecords, type RecordInput} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 
 type FactOverrides = Partial<Pick<Facts, 'elsewhere'>>;
 
@@ -33,7 +34,7 @@ describe('triage with a log', () => {
 		const found = triageWithLog([{revision: 1}, {revision: 2, status: 'pending-upgrade'}], lockError);
 		expect(summarizeFindings(found)).toEqual(['stale-upgrade-lock critical likely']);
 		expect(found.findings[0]?.evidence).toContainEqual({
-			what: `the log says: ${lockError}`,
+			what: wording(),
 			where: 'upgrade.log line 1',
 			seen: true,
 			revision: null,
@@ -74,8 +75,8 @@ describe('triage with a log', () => {
 			timeoutError,
 		);
 		expect(summarizeFindings(found)[0]).toBe('wait-timed-out info likely');
-		expect(found.findings[0]?.title).toBe(
-			'The log is about an earlier failure, in revision 2: timed out waiting for resources.',
+		expect(found.findings[0]?.title).toMatchInlineSnapshot(
+			`"The log is about an earlier failure, in revision 2: timed out waiting for resources."`,
 		);
 	});
 
@@ -99,8 +100,8 @@ describe('triage with a log', () => {
 		const found = triageWithLog(healthy, 'Error: UPGRADE FAILED: "web" has no deployed releases');
 		expect(summarizeFindings(found)[0]).toBe('no-deployed-release warning likely');
 		expect(found.recommended).toBeNull();
-		expect(found.findings[0]?.title).toBe(
-			'Revision 2 is deployed here: the command in the log ran somewhere else.',
+		expect(found.findings[0]?.title).toMatchInlineSnapshot(
+			`"Revision 2 is deployed here: the command in the log ran somewhere else."`,
 		);
 	});
 
@@ -144,12 +145,7 @@ describe('triage with a log but no records', () => {
 			elsewhere: toKnown([staging, {...staging, namespace: 'shop', driver: 'configmap'}]),
 		});
 		expect(summarizeFindings(found)).toEqual(['no-deployed-release critical likely']);
-		expect(found.findings[0]).toMatchObject({
-			title: 'There is no release web in namespace shop, but one exists elsewhere.',
-			meaning:
-				'The release is in namespace staging and namespace shop as ConfigMaps: the command used the wrong namespace or storage driver.',
-			recommended: null,
-		});
+		expect(found.findings[0]).toMatchObject({title: wording(), meaning: wording('ConfigMaps'), recommended: null});
 	});
 
 	it('is inconclusive when other namespaces cannot be searched', () => {

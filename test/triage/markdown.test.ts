@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {formatMarkdownTable, formatRuleIndexMarkdown, formatRuleMarkdown} from '../../source/triage/render/markdown.ts';
 import {runbookRules} from '../../source/explain/catalog/runbook.ts';
+import {wording} from '../support/wording.ts';
 
 const note = {
 	note: 'Ask first.\nThen | act.',
@@ -13,12 +14,12 @@ describe('the runbook in Markdown', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map()).split('\n');
 		expect(lines.slice(0, 2)).toEqual(['| rule | severity | situation |', '| --- | --- | --- |']);
 		expect(lines.slice(2)).toHaveLength(runbookRules.length);
-		expect(lines).toContain('| `values-lost` | warning | Values were lost |');
+		expect(lines).toEqual(wording());
 	});
 
 	it('adds a single-line column for team notes', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map([['drift', note]])).split('\n');
-		expect(lines[0]).toBe('| rule | severity | situation | team notes |');
+		expect(lines[0]).toMatchInlineSnapshot(`"| rule | severity | situation | team notes |"`);
 		expect(lines.find(line => line.startsWith('| `drift`'))).toBe(
 			String.raw`| ${'`drift`'} | warning | Live resources have drifted | Ask first. Then \| act. |`,
 		);
@@ -45,9 +46,7 @@ describe('the runbook in Markdown', () => {
 
 	it('puts team notes first and fences commands that contain backticks', () => {
 		const page = formatRuleMarkdown(runbookRules[0]!, note);
-		expect(page).toContain(
-			'\n\n## Team notes\n\nAsk first.\nThen | act.\n\n- <https://wiki.example.com/a>\n\n````sh\necho ```\nkubectl get pods\n````\n\n## Meaning\n\n',
-		);
+		expect(page).toEqual(wording());
 	});
 
 	it('escapes pipes and line breaks in table cells', () => {

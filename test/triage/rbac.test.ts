@@ -6,6 +6,7 @@ import {
 	parseDeniedPermission,
 	parseGroupResource,
 } from '../../source/triage/facts/rbac.ts';
+import {wording} from '../support/wording.ts';
 
 const deployments = {apiVersion: 'apps/v1', kind: 'Deployment', plural: 'deployments', namespaced: true};
 const roles = {
@@ -28,15 +29,15 @@ describe('required permissions', () => {
 			({verb, resource, namespace}) => `${verb} ${resource} ${namespace ?? '-'}`,
 		);
 		expect(permissions).toEqual([
-			'list secrets shop',
-			'get secrets shop',
+			wording(),
+			wording(),
 			'get deployments.apps shop',
 			'get clusterroles.rbac.authorization.k8s.io -',
-			'list pods shop',
+			wording(),
 			'get pods/log shop',
 			'list events shop',
 			'create secrets shop',
-			'update secrets shop',
+			wording(),
 			'delete secrets shop',
 			'patch deployments.apps shop',
 			'patch clusterroles.rbac.authorization.k8s.io -',

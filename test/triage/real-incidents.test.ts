@@ -9,6 +9,7 @@ import {createRealSession} from '../support/builders/session-options.ts';
 import {runCli} from '../cli/host.ts';
 import {expectAnswer} from '../node/incidents/expect-answer.ts';
 import {incidents} from '../node/incidents/incidents.ts';
+import {wording} from '../support/wording.ts';
 
 it.each(Object.entries(incidents))('diagnoses %s from real containers', async (name, incident) => {
 	const {code, stdout, stderr} = await runCli([
@@ -45,7 +46,7 @@ it('does not recommend a rollback after a new image has logged a migration', asy
 it('rolls back past a failed migration only if the new version lacks its schema', async () => {
 	const {recommended} = await diagnoseWithLogs('migration-job-fails', lines => lines);
 	expect(recommended).toMatchObject({id: 'rollback', risk: 'medium'});
-	expect(recommended?.effect).toContain('any steps that it completed stay applied');
+	expect(recommended?.effect).toEqual(wording());
 
 	const {findings} = await diagnoseWithLogs('migration-job-fails', lines =>
 		lines.filter(line => !line.includes('does not exist')),

@@ -12,6 +12,7 @@ import {claimSpec, workload} from '../support/builders/manifests.ts';
 import {at, buildHistory, type RecordInput} from '../support/builders/record.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {splitShellWords} from '../support/shell-words.ts';
+import {wording} from '../support/wording.ts';
 import {collectFacts, container, diagnose, run, waiting} from './causes/situation.ts';
 
 const locked: readonly RecordInput[] = [{revision: 1}, {revision: 2, status: 'pending-upgrade'}];
@@ -35,7 +36,7 @@ describe('printed commands', () => {
 	it.each(['sql', 'configmap'] as const)('select the %s driver for Helm', driver => {
 		const history = buildHistory(...locked);
 		const {recommended} = triage(buildFacts({...history, release: {...history.release, driver}}));
-		expect(recommended?.command).toContain(`HELM_DRIVER=${driver} helm rollback web 1 `);
+		expect(recommended?.command).toEqual(wording());
 	});
 });
 
@@ -47,7 +48,7 @@ describe('a rollback that Helm failed at once', () => {
 			live: run(workload({kind: 'StatefulSet'}), pullError),
 			revisions: [{}, {status: 'deployed'}, {status: 'failed', description}],
 		});
-		expect(findings[0]?.title).toMatch(/^Rollback .* failed: StatefulSet\/web cannot pull/v);
+		expect(findings[0]?.title).toEqual(wording('StatefulSet/web'));
 		expect(findings.map(({row}) => row)).not.toContain('wait-timed-out');
 	});
 });

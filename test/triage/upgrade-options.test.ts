@@ -5,6 +5,7 @@ import {triage} from '../../source/triage/evaluate.ts';
 import {offerUpgrade, offerValueEdit, offerValueRestore} from '../../source/triage/options/upgrade-options.ts';
 import type {Facts} from '../../source/triage/types.ts';
 import {workload} from '../support/builders/manifests.ts';
+import {wording} from '../support/wording.ts';
 import {collectFacts, run, waiting, type Situation} from './causes/situation.ts';
 
 type Values = Release['config'];
@@ -53,7 +54,7 @@ it('asks for the chart of a release with subcharts', async () => {
 		'---\n# Source: web/charts/db/templates/a.yaml\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db}\n';
 	expect(offerUpgrade(await collect({revisions: [{manifest}]}), {effect: ''})).toMatchObject({
 		command: null,
-		needs: ['the chart, because Helm does not store subcharts', {kind: 'run', command: command('--chart=CHART')}],
+		needs: [wording(), {kind: 'run', command: command('--chart=CHART')}],
 	});
 });
 

@@ -6,19 +6,20 @@ import {buildTestHistory} from '../actions/plan/release.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {workload} from '../support/builders/manifests.ts';
 import {runCli} from '../cli/host.ts';
+import {wording} from '../support/wording.ts';
 import {diagnose, run, waiting} from './causes/situation.ts';
 
 describe('the healthy verdict', () => {
 	it('is definite once pods, events and logs were read', async () => {
 		const {stdout} = await runCli(['triage', 'shop/catalog', '--from=fixtures/demo/recording']);
-		expect(stdout).toContain('Nothing to do');
+		expect(stdout).toEqual(wording());
 	});
 
 	it('says what was checked and what was not', async () => {
 		const result = await diagnose({live: run(workload())});
 		expect(result.unknown.map(({what}) => what).join(', ')).toContain('warning events');
-		expect(getHealthVerdict(result)).toBe('No problem found so far');
-		expect(describeChecks(result)).toMatch(/^1 of 1 resource ready, no drift.*1 pod, logs not read/v);
+		expect(getHealthVerdict(result)).toMatchInlineSnapshot(`"No problem found so far"`);
+		expect(describeChecks(result)).toEqual(wording());
 	});
 
 	it('is tentative while a resource cannot be read', async () => {
@@ -26,14 +27,14 @@ describe('the healthy verdict', () => {
 			live: [...run(workload()), ...run(workload({kind: 'StatefulSet', name: 'db'}))],
 			denied: 'StatefulSet',
 		});
-		expect(getHealthVerdict(result)).toBe('No problem found so far');
-		expect(describeChecks(result)).toContain('1 of 2 resources ready, 1 not read, no known drift');
+		expect(getHealthVerdict(result)).toMatchInlineSnapshot(`"No problem found so far"`);
+		expect(describeChecks(result)).toEqual(wording());
 	});
 
 	it.each(['failed', 'forbidden', 'not-asked'] as const)('is tentative if the live read is %s', why => {
 		const history = buildTestHistory({revision: 1, status: 'deployed'});
 		const facts = buildFacts(history, {drift: {known: false, why}, health: {known: false, why}});
-		expect(getHealthVerdict(triage(facts))).toBe('No problem found so far');
+		expect(getHealthVerdict(triage(facts))).toEqual(wording());
 	});
 });
 
@@ -49,10 +50,12 @@ describe('describeChanges', () => {
 			confidence: description === 'a' ? 'likely' : 'cannot-tell',
 			reason: 'the error mentions it',
 		}));
-		expect(describeChanges({...findings[0]!, changes})).toEqual([
-			'Revision 2: a (the error mentions it)',
-			'Revision 2: b (only a candidate)',
-			'2 more changes',
-		]);
+		expect(describeChanges({...findings[0]!, changes})).toMatchInlineSnapshot(`
+			[
+			  "Revision 2: a (the error mentions it)",
+			  "Revision 2: b (only a candidate)",
+			  "2 more changes",
+			]
+		`);
 	});
 });

@@ -12,6 +12,7 @@ import {findMistypedValues} from '../../source/values/template-error.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLog} from '../support/builders/log.ts';
 import {buildHistory} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 import {buildRelease, configMap} from './release.ts';
 
 describe('a renamed value', () => {
@@ -63,9 +64,7 @@ describe('a value whose type has changed', () => {
 		const log = buildLog(
 			`Error: UPGRADE FAILED: template: web/templates/a.yaml:1:9: executing "web/templates/a.yaml" ${indexError}`,
 		);
-		expect(triage(buildFacts(buildHistory(first), log)).findings[0]?.title).toContain(
-			'another type for web.expose',
-		);
+		expect(triage(buildFacts(buildHistory(first), log)).findings[0]?.title).toEqual(wording('web.expose'));
 	});
 
 	it.each([

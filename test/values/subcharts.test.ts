@@ -3,6 +3,7 @@ import {checkSubchartValues} from '../../source/actions/upgrade/subcharts.ts';
 import type {Mapping} from '../../source/shared/json.ts';
 import {prepareForTemplate} from '../../source/values/chart.ts';
 import {readStoredChart} from '../../source/values/subcharts.ts';
+import {wording} from '../support/wording.ts';
 import {buildRelease} from './release.ts';
 
 const repository = 'https://charts.example.test';
@@ -57,7 +58,7 @@ describe('changing the values of a stored chart', () => {
 			defaults: {grafana: {enabled: false, replicas: 1}, ingress: {enabled: false, host: ''}},
 		});
 		const {warnings} = checkSubchartValues(unlocked, [], {grafana: {enabled: true}, ingress: {enabled: true}});
-		expect(warnings).toEqual([expect.stringContaining('If grafana.enabled enables a subchart')]);
+		expect(warnings).toEqual([wording('grafana.enabled')]);
 	});
 
 	it('warns only about a switch that may belong to an alias', () => {

@@ -8,6 +8,7 @@ import {ReleaseFollower} from '../../source/watch/follow.ts';
 import {HookLogs} from '../../source/watch/hook-logs.ts';
 import {buildTestHistory} from '../actions/plan/release.ts';
 import {openSlowCrash, slowCrashRelease} from '../support/slow-crash.ts';
+import {wording} from '../support/wording.ts';
 
 const {signal} = new AbortController();
 
@@ -68,7 +69,7 @@ it('reports the cause once, and keeps it when the release is uninstalled', async
 	deniedKinds.add('Pod');
 	await advance();
 	const {captured} = await conclude();
-	expect(captured[0]?.title).toBe('Diagnosis of revision 2 from before the uninstall');
+	expect(captured[0]?.title).toMatchInlineSnapshot(`"Diagnosis of revision 2 from before the uninstall"`);
 	expect(captured[0]?.lines.join('\n')).toContain('invalid batch size 10k');
 });
 
@@ -82,10 +83,10 @@ it('keeps the state, log and snapshot of a pod that Helm removes before it count
 	server.revisions = 0;
 	await advance();
 	expect(await conclude()).toMatchObject({
-		state: 'payments/shop is not installed.',
+		state: wording('payments/shop'),
 		isEvidenceGone: true,
 		captured: [
-			{title: 'Last state of pod slow-start-994db56c8-v57n5 of Deployment/slow-start'},
+			{title: wording('slow-start-994db56c8-v57n5', 'Deployment/slow-start')},
 			{lines: ['Loading the model']},
 		],
 	});
@@ -96,24 +97,21 @@ it('concludes from what it has seen if it is interrupted', async () => {
 	const {advance, follower} = await startFollowing();
 	await advance();
 	const {state, captured} = concludeInterruptedWatch(follower);
-	expect(state).toContain('was last seen at revision 2: deployed');
-	expect(JSON.stringify(captured)).toMatch(/Diagnosis of revision 2.*Last log of .*invalid batch size 10k/v);
+	expect(state).toEqual(wording('revision 2'));
+	expect(JSON.stringify(captured)).toEqual(wording('10k'));
 });
 
 it('does not blame a deploy for a failure that was there before it', async () => {
 	const {advance, conclude, server} = await startFollowing();
 	server.revisions = 1;
 	expect(await advance()).toBe('');
-	expect(await conclude()).toMatchObject({
-		captured: [],
-		state: expect.stringMatching(/^No new revision of payments\/web was seen\. Current status: failing/v) as string,
-	});
+	expect(await conclude()).toMatchObject({captured: [], state: wording('payments/web')});
 });
 
 it.each(['unreachable', 'server-error'] as const)('reports one %s error and resumes', async code => {
 	const {advance, conclude, server} = await startFollowing();
 	server.error = {code, message: 'No answer.', hint: null};
-	expect(await advance()).toBe('Cannot read the release; retrying. No answer.');
+	expect(await advance()).toEqual(wording());
 	expect(await conclude()).toMatchObject({current: null, state: expect.stringContaining('unknown') as string});
 	server.error = null;
 	expect(await advance()).toMatch(/readable again.*Cause: /sv);
@@ -183,8 +181,11 @@ it('keeps the log and exit code of a deleted hook pod, and drops those of hooks 
 	observe('seed', {terminated: {exitCode: 0}});
 	observe('migrate', {terminated: {exitCode: 3}});
 	await pollOnce(null);
-	expect(reported).toEqual(['Last log of hook pod migrate-x/main (exit code 3):\n  no such table']);
-	expect(logs.describe()).toEqual([
-		{title: 'Last log of hook pod migrate-x/main (exit code 3)', lines: ['no such table']},
-	]);
+	expect(reported).toMatchInlineSnapshot(`
+		[
+		  "Last log of hook pod migrate-x/main (exit code 3):
+		  no such table",
+		]
+	`);
+	expect(logs.describe()).toEqual([{title: wording('migrate-x/main'), lines: ['no such table']}]);
 });

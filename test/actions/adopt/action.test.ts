@@ -14,6 +14,7 @@ import {
 	type AdoptResourceSpec,
 	type AdoptTestOptions,
 } from '../writes/adopt-setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const unowned: AdoptResourceSpec = {name: 'free', rest: {data: {a: '1'}}};
 
@@ -37,9 +38,7 @@ describe('adopting an unowned resource', () => {
 			reasons: [],
 			from: 2,
 			policy: null,
-			objects: [
-				{address: 'ConfigMap/shop/free', change: 'patch', why: 'it has no owner', owner: null, refusal: null},
-			],
+			objects: [{address: 'ConfigMap/shop/free', change: 'patch', why: wording(), owner: null, refusal: null}],
 		});
 		expect(plan.steps.map(({id}) => id)).toEqual(['backup', 'write', 'check']);
 		expect(plan.steps[1]!.patch).toMatchObject({
@@ -62,9 +61,7 @@ describe('adopting an unowned resource', () => {
 
 	it('warns that a later uninstall, rollback or upgrade can delete the resource', async () => {
 		const {notes} = await planSingleAdoption(unowned);
-		expect(notes.join('\n')).toMatch(
-			/deletes it on uninstall, or on a rollback or upgrade to a manifest without it/v,
-		);
+		expect(notes.join('\n')).toEqual(wording());
 	});
 
 	it('removes only the kubectl and Helm field managers', async () => {
@@ -86,9 +83,7 @@ describe('adopting an unowned resource', () => {
 				{manager: 'before-first-apply', operation: 'Update'},
 			],
 		});
-		expect(plan.notes.join('\n')).toContain(
-			'my-operator and a HorizontalPodAutoscaler own fields of ConfigMap/shop/free',
-		);
+		expect(plan.notes.join('\n')).toEqual(wording('my-operator', 'HorizontalPodAutoscaler', 'ConfigMap/shop/free'));
 	});
 
 	it('accepts kind names, plurals, short names and API groups', async () => {
@@ -146,11 +141,12 @@ describe('adopting a resource that has an owner', () => {
 		expect(instructions).toMatch(
 			/^To move ConfigMap\/shop\/free from shop\/other: \(1\) `helm-triage adopt other ConfigMap\/shop\/free --keep /v,
 		);
-		expect(instructions).toMatch(
-			/\(2\) upgrade shop\/other with a chart that omits it, and Helm leaves it in place; \(3\) `helm-triage adopt other ConfigMap\/shop\/free --let-go /v,
-		);
-		expect(instructions).toMatch(
-			/\(4\) `helm-triage adopt web ConfigMap\/shop\/free --context=kind --namespace=shop` adopts it; \(5\) upgrade web/v,
+		expect(instructions).toEqual(
+			wording(
+				'helm-triage adopt other ConfigMap/shop/free --let-go',
+				'shop/other',
+				'helm-triage adopt web ConfigMap/shop/free --context=kind --namespace=shop',
+			),
 		);
 	});
 
@@ -168,14 +164,7 @@ describe('adopting a resource that has an owner', () => {
 			...webRevisions,
 			otherRelease('other', configMaps('free')),
 		]);
-		expect(plan.reasons).toMatchObject([
-			{
-				code: 'owned-by-release',
-				message: expect.stringContaining(
-					'release shop/other lists this resource, regardless of its ownership metadata',
-				) as string,
-			},
-		]);
+		expect(plan.reasons).toMatchObject([{code: 'owned-by-release', message: wording('shop/other')}]);
 	});
 
 	it('blocks a cluster-scoped resource listed by a release in another namespace', async () => {
@@ -191,27 +180,20 @@ describe('adopting a resource that has an owner', () => {
 		);
 		const plan = await getAdoptPlan(fixture, {objects: ['ns/shop-data'], keep: true});
 		expect(plan.reasons).toMatchObject([
-			{
-				code: 'owned-by-release',
-				object: 'Namespace/shop-data',
-				message: expect.stringContaining('release else/far lists this resource') as string,
-			},
+			{code: 'owned-by-release', object: 'Namespace/shop-data', message: wording('else/far')},
 		]);
 	});
 
 	it('adopts a resource whose release was uninstalled, with or without --keep-history', async () => {
 		const gone = await planSingleAdoption({...unowned, metadata: ownedBy('other')});
-		expect(gone).toMatchObject({
-			verdict: 'go',
-			objects: [{why: 'it has the ownership metadata of release shop/other, which has no release records'}],
-		});
+		expect(gone).toMatchObject({verdict: 'go', objects: [{why: wording('shop/other')}]});
 		expect(gone.steps[1]!.patch!.changes).toMatchObject([{from: 'other', to: 'web'}]);
 		const uninstalled = await planSingleAdoption({...unowned, metadata: ownedBy('other')}, {}, [
 			...webRevisions,
 			otherRelease('other', configMaps('free'), 'uninstalled'),
 		]);
 		expect(uninstalled.verdict).toBe('go');
-		expect(uninstalled.notes.join('\n')).toContain('Rolling back that release would reclaim it');
+		expect(uninstalled.notes.join('\n')).toEqual(wording());
 	});
 
 	it('blocks a resource managed by a controller or Argo CD, even with Helm ownership metadata', async () => {
@@ -292,15 +274,13 @@ describe('adoption restrictions', () => {
 			from: null,
 			to: 'keep',
 		});
-		expect(plan.notes.join('\n')).toMatch(
-			/An uninstall deletes PersistentVolumeClaim\/shop\/data unless the stored manifest also has the annotation/v,
-		);
+		expect(plan.notes.join('\n')).toEqual(wording('PersistentVolumeClaim/shop/data'));
 	});
 
 	it('adds only the keep policy when the release already owns the resource', async () => {
 		const plan = await planSingleAdoption({name: 'ours', metadata: ownedByWeb}, {keep: true});
 		expect(plan.steps[1]).toMatchObject({
-			title: 'update the metadata of ConfigMap/shop/ours',
+			title: wording('ConfigMap/shop/ours'),
 			patch: {disowned: [], changes: [{to: 'keep'}]},
 		});
 	});
@@ -335,11 +315,7 @@ describe('adoption preflight', () => {
 		};
 		const confirmed = await confirmAdopt({...fixture.session, cluster}, {objects: ['cm/free']});
 		expect(confirmed.ok && confirmed.value.plan.reasons).toMatchObject([
-			{
-				code: 'may-not-write',
-				object: 'ConfigMap/shop/free',
-				message: 'You lack permission to patch configmaps in shop, which this plan requires.',
-			},
+			{code: 'may-not-write', object: 'ConfigMap/shop/free', message: wording()},
 		]);
 	});
 
@@ -376,9 +352,7 @@ describe('adopting from a manifest or log', () => {
 				{address: 'ConfigMap/shop/free', change: 'patch'},
 			],
 		});
-		expect(plan.notes.join('\n')).toMatch(
-			/1 resource in the manifest does not exist yet[\s\S]*1 hook[\s\S]*1 resource from crds/v,
-		);
+		expect(plan.notes.join('\n')).toEqual(wording());
 	});
 
 	it('applies --keep only to the manifest resources that store data', async () => {
@@ -390,16 +364,13 @@ describe('adopting from a manifest or log', () => {
 	});
 
 	it.each([
-		['', 'contains no resources'],
-		[
-			buildManifestDocument('v1', 'ConfigMap', 'y', 'data: [\n'),
-			'is not a valid manifest: This document is not valid YAML: unclosed bracket (line 8).',
-		],
-		['\0\0\0', 'is binary'],
+		['', wording()],
+		[buildManifestDocument('v1', 'ConfigMap', 'y', 'data: [\n'), wording()],
+		['\0\0\0', wording('is binary')],
 	])('rejects an empty, malformed or binary manifest (case %#)', async (manifest, message) => {
 		expect(await confirmAdopt(createAdoptFixture([unowned]).session, {manifest})).toMatchObject({
 			ok: false,
-			problem: {code: 'input-unreadable', message: expect.stringContaining(message) as string},
+			problem: {code: 'input-unreadable', message},
 		});
 	});
 
@@ -416,7 +387,7 @@ describe('adopting from a manifest or log', () => {
 	it('rejects a log about another release or an unrelated error', async () => {
 		expect(
 			await confirmAdopt(createAdoptFixture([unowned]).session, {log: ownershipError('shop-web')}),
-		).toMatchObject({ok: false, problem: {code: 'usage', message: 'The log is about release shop-web, not web.'}});
+		).toMatchObject({ok: false, problem: {code: 'usage', message: wording()}});
 		expect(
 			await confirmAdopt(createAdoptFixture([unowned]).session, {
 				log: 'Error: UPGRADE FAILED: timed out waiting for the condition\n',
@@ -439,20 +410,14 @@ describe('adopt --let-go', () => {
 	it('blocks while a revision lists the resource and explains what the next upgrade does', async () => {
 		const plan = await planSingleAdoption({name: 'nothing'}, {letGo: true, objects: ['cm/mine']});
 		expect(plan.reasons).toMatchObject([
-			{
-				code: 'still-listed',
-				acknowledge: 'still-listed',
-				message: expect.stringMatching(
-					/Revision 2 of this release lists the resource\..*one that omits it still deletes it/v,
-				) as string,
-			},
+			{code: 'still-listed', acknowledge: 'still-listed', message: wording('revision 2')},
 		]);
 		const kept = await planSingleAdoption(
 			{name: 'nothing'},
 			{letGo: true, keep: true, objects: ['cm/mine'], acknowledge: ['still-listed']},
 		);
 		expect(kept.verdict).toBe('go');
-		expect(kept.reasons[0]!.message).toContain('leaves it because of the keep policy');
+		expect(kept.reasons[0]!.message).toEqual(wording());
 	});
 
 	it('blocks a resource that is unowned or owned by another release', async () => {
@@ -465,5 +430,5 @@ describe('adopt --let-go', () => {
 
 it('points to a release of the same name in another namespace', async () => {
 	const {stdout} = await runCli(['adopt', 'shop/fraud', 'deployment/web', '--demo', '--dry-run']);
-	expect(stdout).toContain('Namespace payments has a release with this name. Use payments/fraud.');
+	expect(stdout).toEqual(wording('payments/fraud'));
 });

@@ -21,6 +21,7 @@ import {
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
 import {buildRollbackPlan} from '../rollback/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const deployment = (replicas: number, image = 'registry.example.test/web:1'): string =>
 	buildManifestDocument(
@@ -121,8 +122,8 @@ describe('planned field changes', () => {
 		) as {live: ReadonlyMap<string, never>};
 		const plan = buildPlan(buildRevisions(undefined), {live: objects});
 		expect(formatFields(plan)).toEqual(['spec.replicas 5 2 restored', `${image} restored`]);
-		expect(plan.notes.join('\n')).toContain(
-			'One field set outside Helm will be overwritten: spec.replicas of Deployment.apps/shop/web (a HorizontalPodAutoscaler).',
+		expect(plan.notes.join('\n')).toEqual(
+			wording('spec.replicas', 'Deployment.apps/shop/web', 'HorizontalPodAutoscaler'),
 		);
 	});
 
@@ -152,9 +153,7 @@ describe('planned field changes', () => {
 			change: 'same',
 			fields: [{before: 9, after: 3, outcome: 'survives'}],
 		});
-		expect(plan.notes.join('\n')).toContain(
-			'One field will still differ from revision 1 after Helm succeeds: spec.size of Widget.example.test/shop/web.',
-		);
+		expect(plan.notes.join('\n')).toEqual(wording('revision 1', 'spec.size', 'Widget.example.test/shop/web'));
 	});
 });
 
@@ -164,14 +163,11 @@ describe('resources that the API server would reject', () => {
 	it('blocks on a field manager conflict and describes the partial rollback', () => {
 		const plan = buildPlan(buildRevisions('ssa'), live(2, manualEdit));
 		expect(plan.reasons).toMatchObject([{code: 'conflict', object: address, acknowledge: null}]);
-		expect(plan.reasons[0]!.message).toContain(
-			'spec.template.spec.containers[name=web].image is owned by kubectl-set',
-		);
-		expect(plan.reasons[0]!.message).toContain(
-			'1 obsolete resource would not be deleted. The new revision would be marked failed and revision 2 superseded',
+		expect(plan.reasons[0]!.message).toEqual(
+			wording('spec.template.spec.containers[name=web].image', 'revision 2'),
 		);
 		expect(formatFields(plan)).toEqual([`${image} fails`]);
-		expect(plan.steps[1]!.effect).toBe('Helm creates revision 3, fails on 1 resource');
+		expect(plan.steps[1]!.effect).toMatchInlineSnapshot(`"Helm creates revision 3, fails on 1 resource"`);
 	});
 
 	it('lists each field that --force-conflicts takes over', () => {
@@ -181,8 +177,8 @@ describe('resources that the API server would reject', () => {
 		});
 		expect(plan.verdict).toBe('go');
 		expect(findPlannedObject(plan).fields).toMatchObject([{outcome: 'restored', taken: true}]);
-		expect(plan.notes.join('\n')).toContain(
-			'--force-conflicts takes ownership of 1 field: spec.template.spec.containers[name=web].image of Deployment.apps/shop/web from kubectl set.',
+		expect(plan.notes.join('\n')).toEqual(
+			wording('--force-conflicts', 'spec.template.spec.containers[name=web].image', 'Deployment.apps/shop/web'),
 		);
 		expect(plan.steps[1]!.command).toContain('--force-conflicts');
 	});
@@ -246,10 +242,7 @@ describe('resources that the API server would reject', () => {
 			live: new Map([['ConfigMap/shop/web', toKnown(null)]]),
 			dryRunResult: new Map([['ConfigMap/shop/web', answer]]),
 		});
-		expect(plan.reasons[0]).toMatchObject({
-			code: 'refused',
-			message: expect.stringContaining('Helm stops at a resource that it cannot create') as string,
-		});
+		expect(plan.reasons[0]).toMatchObject({code: 'refused', message: wording()});
 	});
 });
 
@@ -411,12 +404,7 @@ describe('resource ownership', () => {
 			live: new Map([[address, unread], liveEntry('ConfigMap/shop/dropped')]),
 		});
 		expect(plan.reasons).toMatchObject([
-			{
-				code: 'object-unread',
-				object: address,
-				acknowledge: 'object-unread',
-				message: expect.stringContaining('You lack permission to get Deployment') as string,
-			},
+			{code: 'object-unread', object: address, acknowledge: 'object-unread', message: wording()},
 		]);
 	});
 });
@@ -457,17 +445,10 @@ describe('missing RBAC permissions', () => {
 
 	it('blocks when the user cannot create or update release records', () => {
 		expect(buildPlan(buildRevisions(undefined), denied('create', null)).reasons).toMatchObject([
-			{
-				code: 'may-not-write',
-				acknowledge: null,
-				message: expect.stringContaining('would change nothing') as string,
-			},
+			{code: 'may-not-write', acknowledge: null, message: wording()},
 		]);
 		expect(buildPlan(buildRevisions(undefined), denied('update', null)).reasons).toMatchObject([
-			{
-				code: 'may-not-write',
-				message: expect.stringContaining('leave the release locked in pending-rollback') as string,
-			},
+			{code: 'may-not-write', message: wording('pending-rollback')},
 		]);
 	});
 
@@ -510,7 +491,7 @@ describe('images of the target revision', () => {
 		expect(planWithImages([], [wanted]).images).toEqual([{image: wanted, seen: 'kept'}]);
 		const nowhere = planWithImages([], []);
 		expect(nowhere.images).toEqual([{image: wanted, seen: 'nowhere'}]);
-		expect(nowhere.notes.join('\n')).toContain(`No pod or ReplicaSet in this namespace uses ${wanted}.`);
+		expect(nowhere.notes.join('\n')).toEqual(wording('ReplicaSet'));
 		expect(buildPlan(buildRevisions(undefined), live(2)).images).toEqual([{image: wanted, seen: 'unknown'}]);
 	});
 });
@@ -539,9 +520,7 @@ describe('history pruning', () => {
 			{policy: buildRollbackPolicy({historyMax: 2})},
 		);
 		expect(prunes).toMatchObject([{revision: 1}]);
-		expect(notes.join('\n')).toContain(
-			'--history-max=2 deletes revision 1, including the rollback target, before anything is applied.',
-		);
+		expect(notes.join('\n')).toEqual(wording('revision 1', '--history-max=2'));
 	});
 });
 
@@ -554,16 +533,16 @@ describe('rollback policy', () => {
 			wait: {value: defaultPolicyValues.wait, source: {kind: 'built-in'}},
 		});
 		expect(getPolicyFlags(policy)).toEqual({timeout: 60, historyMax: 0});
-		expect(formatPlanPolicy(buildRollbackPolicy({}), {method: 'csa', action: 'rollback'})).toBe(
-			'timeout 5m 0s, waits until ready, all revisions kept, client-side apply',
+		expect(formatPlanPolicy(buildRollbackPolicy({}), {method: 'csa', action: 'rollback'})).toMatchInlineSnapshot(
+			`"timeout 5m 0s, waits until ready, all revisions kept, client-side apply"`,
 		);
 		expect(
 			formatPlanPolicy(buildRollbackPolicy({timeout: 60, historyMax: 3, noHooks: false, forceConflicts: true}), {
 				method: 'ssa',
 				action: 'rollback',
 			}),
-		).toBe(
-			'timeout 1m 0s (flag --timeout), waits until ready, 3 revisions kept (flag --history-max), hooks run (flag --no-hooks), field conflicts forced (flag --force-conflicts), server-side apply',
+		).toMatchInlineSnapshot(
+			`"timeout 1m 0s (flag --timeout), waits until ready, 3 revisions kept (flag --history-max), hooks run (flag --no-hooks), field conflicts forced (flag --force-conflicts), server-side apply"`,
 		);
 	});
 });

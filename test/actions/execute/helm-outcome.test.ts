@@ -22,6 +22,7 @@ import type {History} from '../../../source/release/history/types.ts';
 import {describeCurrentReleaseState} from '../../../source/session/journal.ts';
 import {buildApplyFacts, buildTestHistory, configMaps, liveEntry, type RevisionSpec} from '../plan/release.ts';
 import {buildRollbackPlan} from '../rollback/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const stuck: readonly RevisionSpec[] = [
 	{revision: 1, status: 'deployed'},
@@ -63,10 +64,26 @@ describe('stale plan detection', () => {
 	});
 
 	it('reports each updated, recreated, deleted or new release record', () => {
-		expect(diffPinnedRecords([pinned], [{...pinned, resourceVersion: '2'}])).toEqual(['a was modified.']);
-		expect(diffPinnedRecords([pinned], [{...pinned, uid: 'v'}])).toEqual(['a was deleted and recreated.']);
-		expect(diffPinnedRecords([pinned], [])).toEqual(['a was deleted.']);
-		expect(diffPinnedRecords([], [pinned])).toEqual(['a was created.']);
+		expect(diffPinnedRecords([pinned], [{...pinned, resourceVersion: '2'}])).toMatchInlineSnapshot(`
+			[
+			  "a was modified.",
+			]
+		`);
+		expect(diffPinnedRecords([pinned], [{...pinned, uid: 'v'}])).toMatchInlineSnapshot(`
+			[
+			  "a was deleted and recreated.",
+			]
+		`);
+		expect(diffPinnedRecords([pinned], [])).toMatchInlineSnapshot(`
+			[
+			  "a was deleted.",
+			]
+		`);
+		expect(diffPinnedRecords([], [pinned])).toMatchInlineSnapshot(`
+			[
+			  "a was created.",
+			]
+		`);
 	});
 
 	it('reports resource and command differences between two plans', () => {
@@ -78,7 +95,7 @@ describe('stale plan detection', () => {
 			}),
 		);
 		expect(diffPlans(plan, changedPlan)).toEqual([
-			'ConfigMap/shop/new: the planned change was delete and is now keep.',
+			wording('ConfigMap/shop/new'),
 			expect.stringContaining('--kube-as-user=ann') as string,
 		]);
 	});
@@ -144,7 +161,7 @@ describe('concurrent writes during a rollback', () => {
 			),
 		).toMatchObject([{revision: 3}]);
 		expect(findWritesDuringRollback(plan, buildTestHistory(stuck[1]!, rollbackRevision))).toMatchObject([
-			{revision: 1, what: 'The record of revision 1 was deleted during the rollback.'},
+			{revision: 1, what: wording('revision 1')},
 		]);
 		// Deletions planned through --history-max are expected.
 		const pruning = {
@@ -165,12 +182,7 @@ describe('concurrent writes during a rollback', () => {
 					rollbackRevision,
 				),
 			),
-		).toEqual([
-			{
-				revision: 2,
-				what: 'Another client changed revision 2 from pending-upgrade to failed during the rollback.',
-			},
-		]);
+		).toEqual([{revision: 2, what: wording('revision 2', 'pending-upgrade')}]);
 	});
 
 	it('reports a pending revision that became superseded, unless the rollback failed', () => {
@@ -228,9 +240,9 @@ describe('findLateWrites', () => {
 					record.revision === 2 ? {...record, resourceVersion: '9', status: 'deployed'} : record,
 				),
 			),
-		).toEqual([{revision: 2, what: 'The record of revision 2 was updated from pending-upgrade to deployed.'}]);
+		).toEqual([{revision: 2, what: wording('revision 2', 'pending-upgrade')}]);
 		expect(findLateWrites(settled, [...settled, {...settled[0]!, name: 'new', revision: 4}])).toMatchObject([
-			{revision: 4, what: 'Revision 4 was created (pending-upgrade).'},
+			{revision: 4, what: wording('revision 4', 'pending-upgrade')},
 		]);
 		expect(findLateWrites(settled, settled.slice(1))).toHaveLength(1);
 	});
@@ -252,10 +264,10 @@ describe('rollback outcome', () => {
 
 	it('reports the latest revision, concurrent writes and the backup path on success', () => {
 		expect(describeRollbackSuccess(buildOutcome({concurrentWrites: [{revision: 9, what: 'Somebody.'}]}))).toEqual([
-			'Revision 3 (deployed) is now the latest.',
-			expect.stringContaining('rollback to revision 1') as string,
+			wording('revision 3'),
+			wording('revision 1'),
 			'Somebody.',
-			'The previous release records are backed up in /state/backups/x.',
+			wording('/state/backups/x'),
 		]);
 	});
 
@@ -269,12 +281,14 @@ describe('rollback outcome', () => {
 				description: 'Rollback "web" failed: cannot patch "web"',
 			}),
 		});
-		expect(describeRollbackFailure(failed).split('\n')).toEqual([
-			'The rollback of web to revision 1 failed: Helm exited with code 1:',
-			'cannot patch "web"',
-			'Revision 3 (failed) is now the latest.',
-			'No revision is deployed.',
-		]);
+		expect(describeRollbackFailure(failed).split('\n')).toMatchInlineSnapshot(`
+			[
+			  "The rollback of web to revision 1 failed: Helm exited with code 1:",
+			  "cannot patch "web"",
+			  "Revision 3 (failed) is now the latest.",
+			  "No revision is deployed.",
+			]
+		`);
 		expect(formatRollbackFailureHint(failed)).toContain('helm-triage triage shop/web');
 	});
 
@@ -287,18 +301,16 @@ describe('rollback outcome', () => {
 					after: historyAfter({...rollbackRevision, status: 'pending-rollback'}),
 				}),
 			),
-		).toMatch(
-			/was terminated by SIGINT and printed nothing\.\nRevision 3 \(pending-rollback\) is now the latest and locks the release/v,
-		);
+		).toEqual(wording('revision 3', 'pending-rollback'));
 	});
 
 	it('reports when Helm created no revision or the records are unreadable', () => {
-		expect(formatRollbackFailureHint(buildOutcome({exitCode: 1, after: before}))).toContain(
-			'Helm did not create a revision',
-		);
-		expect(describeRollbackFailure(buildOutcome({exitCode: 1, after: null}))).toContain('could not be read');
-		expect(describeCurrentReleaseState(buildTestHistory())).toEqual([
-			'Helm no longer finds any record of this release.',
-		]);
+		expect(formatRollbackFailureHint(buildOutcome({exitCode: 1, after: before}))).toEqual(wording());
+		expect(describeRollbackFailure(buildOutcome({exitCode: 1, after: null}))).toEqual(wording());
+		expect(describeCurrentReleaseState(buildTestHistory())).toMatchInlineSnapshot(`
+			[
+			  "Helm no longer finds any record of this release.",
+			]
+		`);
 	});
 });

@@ -15,6 +15,7 @@ import {createActionFixture, listRevisionStatuses, writeAs, type ActionFixture} 
 import {interceptCalls, selectCallIndexes, simulatedCrash} from '../writes/intercept.ts';
 import {liveConfigMaps, unwrapResult} from '../writes/setup.ts';
 import {deployedRevisions, listConfigMapNames, tryPlanUninstall} from '../writes/uninstall-setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const {signal} = new AbortController();
 
@@ -203,9 +204,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, testCase => {
 				});
 				expect(listRevisionStatuses(fixture)).toContain('7 pending-upgrade');
 			} else if (!result.ok) {
-				expect(result.problem.message).toMatch(
-					/revision 7|Another client may have created one after this plan was made/v,
-				);
+				expect(result.problem.message).toEqual(wording());
 			}
 		}
 	});
@@ -266,13 +265,7 @@ describe.each(cases)('$plan', {timeout: 120_000}, testCase => {
 				},
 			},
 		};
-		expect(await run(unreachable)).toMatchObject({
-			ok: true,
-			value: {
-				isUnconfirmed: true,
-				facts: expect.arrayContaining(['The release records could not be read afterward.']) as string[],
-			},
-		});
+		expect(await run(unreachable)).toMatchObject({ok: true, value: {isUnconfirmed: true, facts: wording()}});
 		const {entries} = unwrapResult(await fixture.session.files.readJournal());
 		expect(entries.slice(-2).map(({result}) => result)).toEqual(['not confirmed', 'not confirmed']);
 	});
@@ -294,12 +287,6 @@ describe('uninstall verification', () => {
 						: targets.map(() => fail('unreachable', 'The server does not answer.')),
 			},
 		});
-		expect(result).toMatchObject({
-			ok: true,
-			value: {
-				isUnconfirmed: true,
-				facts: expect.arrayContaining(['ConfigMap/shop/more could not be read.']) as string[],
-			},
-		});
+		expect(result).toMatchObject({ok: true, value: {isUnconfirmed: true, facts: wording('ConfigMap/shop/more')}});
 	});
 });

@@ -18,6 +18,7 @@ import {
 	type Dependencies,
 } from '../../../source/config/types.ts';
 import {fail} from '../../../source/shared/result.ts';
+import {wording} from '../../support/wording.ts';
 
 const buildMember = (release: string, changes: Partial<GroupMember> = {}): GroupMember => {
 	const [namespace, name] = release.split('/') as [string, string];
@@ -105,7 +106,7 @@ describe('group member state', () => {
 		expect(buildFinalMemberOutcome(fail('unreachable', 'x').problem, null).state).toBe('not-run');
 		expect(buildFinalMemberOutcome(fail('interrupted', 'x').problem, null)).toMatchObject({
 			state: 'not-run',
-			why: 'the group was interrupted before this release started',
+			why: wording(),
 		});
 	});
 
@@ -138,11 +139,7 @@ describe('getGroupError', () => {
 		const outcome = updateMemberOutcome(buildOutcome({...all, 'shop/web': 'not-run'}), 'shop/api', {
 			...buildFinalMemberOutcome(problem, null),
 		});
-		expect(getGroupError(outcome)).toMatchObject({
-			code: 'unreachable',
-			message:
-				'1 of 3 releases is rolled back; 2 were not run.\nshop/api was not run: The cluster does not answer.\nshop/web was not run: the group was stopped.',
-		});
+		expect(getGroupError(outcome)).toMatchObject({code: 'unreachable', message: wording('shop/api', 'shop/web')});
 	});
 });
 

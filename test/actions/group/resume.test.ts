@@ -11,6 +11,7 @@ import {
 } from '../../../source/actions/group/resume.ts';
 import type {JournalEntry} from '../../../source/audit/journal-format.ts';
 import {buildTestHistory} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 
 const location = {context: 'kind', server: 'https://127.0.0.1:6443'};
 
@@ -155,8 +156,12 @@ describe('resuming a group', () => {
 	});
 
 	it('skips a release that is already deployed at the target revision', () => {
-		expect(getRollbackSkipReason(rolledBack, 1)).toBe('revision 3 is already a deployed rollback to revision 1');
-		expect(getRollbackSkipReason(rolledBack, 3)).toBe('revision 3 is already the latest and is deployed');
+		expect(getRollbackSkipReason(rolledBack, 1)).toMatchInlineSnapshot(
+			`"revision 3 is already a deployed rollback to revision 1"`,
+		);
+		expect(getRollbackSkipReason(rolledBack, 3)).toMatchInlineSnapshot(
+			`"revision 3 is already the latest and is deployed"`,
+		);
 		expect(getRollbackSkipReason(rolledBack, 2)).toBeNull();
 		expect(getRollbackSkipReason(failed, 1)).toBeNull();
 		expect(getRollbackSkipReason(upgraded, 1)).toBeNull();
@@ -209,11 +214,9 @@ describe('resuming a group', () => {
 
 	it('skips a release that the previous run uninstalled, with or without --keep-history', () => {
 		const began = '2026-11-02T03:00:00Z';
-		expect(getUninstallSkipReason(null, previousMember({ended: null}), began)).toContain(
-			'its release records are gone',
-		);
+		expect(getUninstallSkipReason(null, previousMember({ended: null}), began)).toEqual(wording());
 		const kept = buildTestHistory({revision: 1, status: 'uninstalled'});
-		expect(getUninstallSkipReason(kept, previousMember(), began)).toContain('kept its history');
+		expect(getUninstallSkipReason(kept, previousMember(), began)).toEqual(wording());
 		expect(getUninstallSkipReason(kept, previousMember({ended: 'blocked'}), began)).toBeNull();
 		expect(getUninstallSkipReason(rolledBack, previousMember(), began)).toBeNull();
 	});

@@ -2,7 +2,9 @@ import {expect, it} from 'vitest';
 import {formatHelmCommand, quoteTriageCommand} from '../../../source/actions/plan/commands.ts';
 
 it('names a storage driver other than the default in Helm commands', () => {
-	expect(formatHelmCommand({release: {driver: 'sql'}}, ['helm', 'list'])).toBe('HELM_DRIVER=sql helm list');
+	expect(formatHelmCommand({release: {driver: 'sql'}}, ['helm', 'list'])).toMatchInlineSnapshot(
+		`"HELM_DRIVER=sql helm list"`,
+	);
 	expect(formatHelmCommand({release: {driver: 'secret'}}, ['helm', 'list'])).toBe('helm list');
 });
 

@@ -49,9 +49,13 @@ it('says that nothing is deleted only if that is known', async () => {
 		message: '',
 	} as const;
 	expect(describeDeletions(plan)).toBe('nothing');
-	expect(describeDeletions({...plan, objects: [{...object, change: 'unknown'}]})).toBe('not fully checked');
-	expect(describeDeletions({...plan, objects: [{...object, fields: [removedKey]}]})).toBe(
-		'keys of a Secret or ConfigMap',
+	expect(describeDeletions({...plan, objects: [{...object, change: 'unknown'}]})).toMatchInlineSnapshot(
+		`"not fully checked"`,
 	);
-	expect(describeDeletions({...plan, consequences: [loss]})).toBe('no resource, but data may be lost');
+	expect(describeDeletions({...plan, objects: [{...object, fields: [removedKey]}]})).toMatchInlineSnapshot(
+		`"keys of a Secret or ConfigMap"`,
+	);
+	expect(describeDeletions({...plan, consequences: [loss]})).toMatchInlineSnapshot(
+		`"no resource, but data may be lost"`,
+	);
 });

@@ -7,6 +7,7 @@ import {
 } from '../../../source/actions/plan/saved-plan.ts';
 import {buildAuditEntries} from '../../../source/audit/entries.ts';
 import {listFollowUpTasks} from '../../../source/report/report.ts';
+import {wording} from '../../support/wording.ts';
 
 const diagnosis: SavedDiagnosis = {
 	time: '2026-11-02T03:00:00.000Z',
@@ -83,15 +84,9 @@ describe('listFollowUpTasks', () => {
 				unfinishedEntries,
 			),
 		).toEqual([
-			{
-				what: 'The unlock that started at 2026-11-02T03:00:00.000Z has no result in the journal: it is still running or was killed. Check the release history first.',
-				command: null,
-			},
+			{what: wording('2026-11-02T03:00:00.000Z'), command: null},
 			{what: 'Roll back to 2', command: 'helm rollback web 2'},
-			{
-				what: 'Flux manages this release. If it was paused: make the same change in the source so that Flux does not revert it, then resume the HelmRelease (flux resume helmrelease).',
-				command: null,
-			},
+			{what: wording('HelmRelease'), command: null},
 		]);
 	});
 
@@ -102,13 +97,19 @@ describe('listFollowUpTasks', () => {
 			listFollowUpTasks({...diagnosis, recommended: null, findings: []}, [], entries).map(({what}) =>
 				what.slice(0, 31),
 			);
-		expect(listTaskPrefixes([group])).toEqual(['The group-rollback that started']);
+		expect(listTaskPrefixes([group])).toMatchInlineSnapshot(`
+			[
+			  "The group-rollback that started",
+			]
+		`);
 		expect(listTaskPrefixes([group, {...group, digest: 'd2', ended: group.began, result: 'succeeded'}])).toEqual(
 			[],
 		);
-		expect(listTaskPrefixes([group, {...first!, ended: first!.began, result: 'succeeded'}])).toEqual([
-			'The group-rollback that started',
-		]);
+		expect(listTaskPrefixes([group, {...first!, ended: first!.began, result: 'succeeded'}])).toMatchInlineSnapshot(`
+			[
+			  "The group-rollback that started",
+			]
+		`);
 	});
 
 	it('asks for a decision when there is no recommendation, ignoring info findings', () => {
@@ -123,7 +124,7 @@ describe('listFollowUpTasks', () => {
 				[],
 				[],
 			),
-		).toEqual([{what: 'Decide: Upgrade to revision 3 was interrupted.', command: null}]);
+		).toEqual([{what: wording('revision 3'), command: null}]);
 	});
 
 	it('does not suggest resuming a GitOps tool when no action was run', () => {

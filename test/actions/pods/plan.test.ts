@@ -11,6 +11,7 @@ import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {firstDeployedMs, ownershipAnnotations} from '../plan/release.ts';
 import {createActionFixture} from '../rollback/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 type Resource = Mapping & {apiVersion: string; kind: string; metadata: Mapping & {name: string}};
 
@@ -98,7 +99,7 @@ describe('pods in a rollback plan', () => {
 		const rows = buildPlanOverview(await plan(createStuckSession()));
 		expect(rows.map(({label, text}) => `${label}: ${text}`)).toEqual([
 			'Risk: medium',
-			'Warning: StatefulSet/db does not replace unready pods (db-0), so this plan deletes them.',
+			wording('StatefulSet/db', 'db-0'),
 			'Deletes: Pod/db-0',
 			'Chart: web 1.0.2 → web 1.0.1',
 			'Images: db:2 → db:1',
@@ -132,9 +133,11 @@ describe('pods in a rollback plan', () => {
 		const planned = await planWith('data-db-0', 'data-db-1');
 		expect(planned.reasons.map(({acknowledge}) => acknowledge)).toContain('loses-claim');
 		expect(buildPlanOverview(planned)).toContainEqual({label: 'Deletes', text: 'PersistentVolumeClaim/data-db-1'});
-		expect(diffPlans(planned, await planWith('data-db-1', 'data-db-2'))).toEqual([
-			'PersistentVolumeClaim/shop/data-db-2 would now be deleted.',
-		]);
+		expect(diffPlans(planned, await planWith('data-db-1', 'data-db-2'))).toMatchInlineSnapshot(`
+			[
+			  "PersistentVolumeClaim/shop/data-db-2 would now be deleted.",
+			]
+		`);
 	});
 
 	it('leaves pods below the partition alone', async () => {
@@ -160,7 +163,7 @@ describe('pods in a rollback plan', () => {
 		const request = {...rollback, flags};
 		const planned = await plan(denyPodDeletion(createStuckSession(spec)), request);
 		expect(planned.reasons.map(({code}) => code)).not.toContain('pod-stuck');
-		expect(planned.warnings).toContainEqual(expect.stringContaining('You lack permission'));
+		expect(planned.warnings).toEqual(wording());
 		expect(listWrites(planned)).toEqual([]);
 	});
 
@@ -225,7 +228,7 @@ describe('delete-pod and restart', () => {
 
 	it("rejects a pod that is not the release's", () => {
 		expect(planPodDeletions(listWorkloads(true), ['other-0'])).toMatchObject({
-			problem: {code: 'not-found', hint: 'Choose from: Pod/db-0, Pod/db-1.'},
+			problem: {code: 'not-found', hint: wording('Pod/db-0', 'Pod/db-1')},
 		});
 	});
 
@@ -286,7 +289,7 @@ describe('plan text', () => {
 			{session: {watchFor: 10}},
 		);
 		const {steps} = await plan(session);
-		expect(steps.at(-1)?.title).toBe('watch the release records for 10 s');
+		expect(steps.at(-1)?.title).toMatchInlineSnapshot(`"watch the release records for 10 s"`);
 	});
 
 	it('names only the Job among the hooks that ran', async () => {

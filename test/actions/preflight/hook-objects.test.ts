@@ -13,6 +13,7 @@ import {
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
 import {buildRollbackPlan} from '../rollback/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const address = 'Job.batch/shop/migrate';
 
@@ -77,7 +78,7 @@ describe('leftover hook resources', () => {
 		const plan = buildPlan({}, 'csa', {hookObjects: liveHooks(finishedJob('Complete'))});
 		expect(getHookBlockers(plan)).toEqual([`hook-object-fails ${address}`]);
 		expect(plan.verdict).toBe('stop');
-		expect(getHookMessage(plan)).toContain('nothing is applied, and the release stays pending-rollback');
+		expect(getHookMessage(plan)).toEqual(wording('pending-rollback'));
 		expect(
 			getHookBlockers(
 				buildPlan({kind: 'ConfigMap'}, 'csa', {
@@ -90,7 +91,7 @@ describe('leftover hook resources', () => {
 	it('warns that server-side apply does not rerun a completed Job', () => {
 		const plan = buildPlan({}, 'ssa', {hookObjects: liveHooks(finishedJob('Complete'), applied)});
 		expect(getHookBlockers(plan)).toEqual([`hook-object-exists ${address}`]);
-		expect(getHookMessage(plan)).toContain('treats the hook as successful');
+		expect(getHookMessage(plan)).toEqual(wording());
 		const accepted = buildPlan({}, 'ssa', {
 			hookObjects: liveHooks(finishedJob('Complete'), applied),
 			acknowledge: ['hook-object-exists'],
@@ -151,7 +152,7 @@ describe('leftover hook resources', () => {
 		const nothing = {hookObjects: liveHooks(null)};
 		const plan = buildPlan(both, 'csa', nothing);
 		expect(getHookBlockers(plan)).toEqual([`hook-object-fails ${address}`]);
-		expect(getHookMessage(plan)).toContain('all resources are already applied');
+		expect(getHookMessage(plan)).toEqual(wording());
 		expect(getHookBlockers(buildPlan(both, 'ssa', nothing))).toEqual([`hook-object-exists ${address}`]);
 		expect(getHookBlockers(buildPlan({...both, policies: ['hook-succeeded']}, 'csa', nothing))).toEqual([]);
 		// A resource that already blocks the first run is reported only once.

@@ -8,6 +8,7 @@ import {buildStoredHook} from '../plan/release.ts';
 import {createActionFixture, type ActionFixture} from '../rollback/setup.ts';
 import {confirmRepair, defaultRepairChoice} from '../writes/repair-setup.ts';
 import {liveConfigMaps, unwrapResult} from '../writes/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const choice = {...defaultRepairChoice, fix: 'hook-jobs'} as const;
 
@@ -113,12 +114,7 @@ describe('logs of a leftover hook Job', () => {
 		};
 		expect(await repair.run({...session, cluster})).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'forbidden',
-				message: expect.stringContaining(
-					'Cannot back up the logs of Job.batch/shop/seed: they are no longer readable',
-				) as string,
-			},
+			problem: {code: 'forbidden', message: wording('Job.batch/shop/seed')},
 		});
 		expect(listJobs(fixture)).toEqual(['seed']);
 		expect(memory.files.backups.size).toBe(0);

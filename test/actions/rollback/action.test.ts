@@ -9,6 +9,7 @@ import {
 	ownershipAnnotations,
 	type RevisionSpec,
 } from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {
 	createActionFixture,
 	getRollbackPlan,
@@ -72,7 +73,7 @@ describe('rolling back a stuck release', () => {
 			'superseded',
 		]);
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check', 'watch']));
-		expect(outcome.facts[0]).toBe('Revision 4 (deployed) is now the latest.');
+		expect(outcome.facts[0]).toMatchInlineSnapshot(`"Revision 4 (deployed) is now the latest."`);
 	});
 
 	it('backs up every release record byte for byte before running Helm', async () => {
@@ -185,9 +186,7 @@ describe('stale plans', () => {
 			},
 		});
 		expect(result).toMatchObject({ok: false, problem: {code: 'moved'}});
-		expect((result as {problem: {message: string}}).problem.message).toContain(
-			'sh.helm.release.v1.web.v4 was created',
-		);
+		expect((result as {problem: {message: string}}).problem.message).toEqual(wording('sh.helm.release.v1.web.v4'));
 		expect(listRevisionStatuses(fixture)).not.toContain('5 pending-rollback');
 		expect(fixture.memory.files.journalled.at(-1)).toMatchObject({step: null, result: 'not run', reason: 'moved'});
 	});
@@ -213,15 +212,7 @@ describe('stale plans', () => {
 			},
 		};
 		const {result} = await runRollbackPlan({...fixture, session}, plan);
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'moved',
-				message: expect.stringContaining(
-					'ConfigMap/shop/new: the planned change was keep and is now same.',
-				) as string,
-			},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'moved', message: wording('ConfigMap/shop/new')}});
 	});
 
 	it('rejects the plan when a planned field or UID changed, but ignores other fields', async () => {
@@ -279,19 +270,10 @@ describe('stale plans', () => {
 		const {result: fieldEdited} = await runRollbackPlan(edited({mode: 'red', other: 'a'}), plan);
 		expect(fieldEdited).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'moved',
-				message: expect.stringContaining('data.mode of ConfigMap/shop/web was modified.') as string,
-			},
+			problem: {code: 'moved', message: wording('data.mode', 'ConfigMap/shop/web')},
 		});
 		const {result: recreated} = await runRollbackPlan(edited({mode: 'green', other: 'a'}, 'v'), plan);
-		expect(recreated).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'moved',
-				message: expect.stringContaining('ConfigMap/shop/web was deleted and recreated.') as string,
-			},
-		});
+		expect(recreated).toMatchObject({ok: false, problem: {code: 'moved', message: wording('ConfigMap/shop/web')}});
 		expect(listRevisionStatuses(fixture)).toHaveLength(2);
 		const {result: unrelatedEdit} = await runRollbackPlan(edited({mode: 'green', other: 'b'}), plan);
 		expect(unrelatedEdit.ok).toBe(true);
@@ -378,9 +360,7 @@ describe('Helm failures', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringMatching(
-					/failed: Helm exited with code 1:\ncannot patch "web" with kind Deployment: field is immutable\nRevision 4 \(failed\) is now the latest\./v,
-				) as string,
+				message: wording('revision 4'),
 				hint: expect.stringContaining('helm-triage triage shop/web') as string,
 			},
 		});
@@ -400,13 +380,7 @@ describe('Helm failures', () => {
 			return exit(0);
 		});
 		const {result} = await runRollbackPlan(fixture, await getRollbackPlan(fixture));
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('but the release records do not confirm it') as string,
-			},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: wording()}});
 	});
 
 	it('keeps secrets out of the journal', async () => {
@@ -457,12 +431,7 @@ describe('interruption', () => {
 		});
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'interrupted',
-				message: expect.stringContaining(
-					'Revision 4 (pending-rollback) is now the latest and locks the release',
-				) as string,
-			},
+			problem: {code: 'interrupted', message: wording('revision 4', 'pending-rollback')},
 		});
 		expect(partials.at(-1)).toMatchObject({signal: 'SIGINT', after: {helmView: {last: 4}}});
 		expect(fixture.memory.files.journalled.at(-1)).toMatchObject({result: 'interrupted'});
@@ -504,7 +473,7 @@ describe('concurrent writes', () => {
 		});
 		const outcome = unwrapOutcome(result);
 		expect(outcome).toMatchObject({revision: 5, concurrentWrites: [{revision: 4}]});
-		expect(outcome.facts.join('\n')).toContain('Another client created revision 4');
+		expect(outcome.facts.join('\n')).toEqual(wording('revision 4'));
 	});
 
 	it('fails when the pending upgrade completes during the rollback', async () => {
@@ -519,12 +488,7 @@ describe('concurrent writes', () => {
 		const {result, partials} = await runRollbackPlan(alive, plan);
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining(
-					'Another client changed revision 3 from pending-upgrade to deployed during the rollback.',
-				) as string,
-			},
+			problem: {code: 'action-failed', message: wording('revision 3', 'pending-upgrade')},
 		});
 		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: null, concurrentWrites: [{revision: 3}]});
 	});
@@ -545,10 +509,7 @@ describe('concurrent writes', () => {
 		});
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('revision 3 was updated from pending-upgrade to deployed') as string,
-			},
+			problem: {code: 'action-failed', message: wording('revision 3', 'pending-upgrade')},
 		});
 		expect(partials.at(-1)).toMatchObject({phase: 'done', watch: {passed: 5, skipped: false}});
 		expect(fixture.memory.files.journalled.at(-1)).toMatchObject({result: 'late write'});

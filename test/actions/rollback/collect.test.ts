@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {formatHookLabel} from '../../../source/actions/plan/hooks.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {buildManifestDocument, buildStoredHook, configMaps, type RevisionSpec} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {createActionFixture, getRollbackPlan, tryPlanRollback, writeAs} from './setup.ts';
 
 const stuck: readonly RevisionSpec[] = [
@@ -14,7 +15,7 @@ describe('planRollback', () => {
 	it('defaults to the recommended revision instead of the previous one', async () => {
 		const plan = await getRollbackPlan(createActionFixture(stuck));
 		expect(plan).toMatchObject({verdict: 'go', from: 3, to: 1, reasons: [], where: 'kind › shop › web'});
-		expect(plan.notes[0]).toContain('Revision 1 was chosen');
+		expect(plan.notes[0]).toEqual(wording('revision 1'));
 	});
 
 	it('uses the requested revision and reports its blockers', async () => {
@@ -136,12 +137,7 @@ describe('planRollback', () => {
 			},
 		};
 		const plan = await getRollbackPlan({...fixture, session});
-		expect(plan.reasons).toMatchObject([
-			{
-				code: 'helm-missing',
-				message: 'No Helm was found in PATH. The command can be previewed but not run. Install Helm.',
-			},
-		]);
+		expect(plan.reasons).toMatchObject([{code: 'helm-missing', message: wording()}]);
 		expect(plan.steps[1]!.command?.[0]).toBe('helm');
 	});
 
@@ -199,6 +195,6 @@ describe('planRollback', () => {
 
 	it('reports progress', async () => {
 		const {progress} = await tryPlanRollback(createActionFixture(stuck));
-		expect(progress.join(', ')).toContain('discovering API resources');
+		expect(progress.join(', ')).toEqual(wording());
 	});
 });

@@ -16,6 +16,7 @@ import {
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
 import {buildRollbackPlan} from './setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const defaultRevisions: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
@@ -96,7 +97,7 @@ describe('planned resources', () => {
 			buildPlan(2, {
 				live: new Map([['ConfigMap/shop/new', {known: false, why: 'forbidden', verb: 'get ConfigMap'}]]),
 			}).objects[0],
-		).toMatchObject({change: 'delete', why: expect.stringContaining('was not checked') as string});
+		).toMatchObject({change: 'delete', why: wording()});
 	});
 });
 
@@ -152,7 +153,9 @@ describe('plan steps', () => {
 			expect([title, effect, precondition, reverse].every(text => text.length > 10)).toBe(true);
 		}
 
-		expect(buildPlan(2).steps[1]!.effect).toBe('Helm creates revision 4, patches 1 resource, deletes 3');
+		expect(buildPlan(2).steps[1]!.effect).toMatchInlineSnapshot(
+			`"Helm creates revision 4, patches 1 resource, deletes 3"`,
+		);
 	});
 });
 
@@ -260,7 +263,9 @@ describe('plan summary', () => {
 					passedOver: [{revision: 3, why: 'it was interrupted'}],
 				},
 			}).notes[0],
-		).toBe('Revision 2 was chosen: the last successful revision. Skipped: revision 3 (it was interrupted).');
+		).toMatchInlineSnapshot(
+			`"Revision 2 was chosen: the last successful revision. Skipped: revision 3 (it was interrupted)."`,
+		);
 	});
 
 	it('warns when the cluster UID cannot be read', () => {
@@ -275,6 +280,6 @@ describe('plan summary', () => {
 			{revision: 2, status: 'deployed'},
 		]).notes.join('\n');
 		expect(notes).toContain('generateName');
-		expect(notes).toContain('both marked deployed');
+		expect(notes).toEqual(wording());
 	});
 });

@@ -16,6 +16,7 @@ import {
 	type RollbackFactOverrides,
 } from '../plan/release.ts';
 import {buildRollbackPlan} from './setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const stuck: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded'},
@@ -251,12 +252,7 @@ describe('releases managed by another tool', () => {
 		expect(plan).toMatchObject({
 			verdict: 'stop',
 			reasons: [
-				{
-					code: 'owned-elsewhere',
-					acknowledge: 'owned-elsewhere',
-					object: 'flux',
-					message: expect.stringContaining('flux NAME suspend') as string,
-				},
+				{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'flux', message: wording()},
 				{code: 'owned-elsewhere', acknowledge: 'owned-elsewhere', object: 'terraform'},
 			],
 		});
@@ -299,7 +295,7 @@ describe('API availability', () => {
 			1,
 		);
 		expect(plan.reasons).toMatchObject([{code: 'kind-not-served', object: 'example.com/v1 Widget'}]);
-		expect(plan.reasons[0]!.message).toContain('latest revision (2), line 3');
+		expect(plan.reasons[0]!.message).toEqual(wording());
 	});
 
 	it('blocks a removed API version of a served kind', () => {
@@ -317,9 +313,7 @@ describe('API availability', () => {
 			{
 				code: 'kind-not-served',
 				object: 'batch/v1beta1 Job',
-				message: expect.stringContaining(
-					'migrate to it with `helm-triage repair shop/web --fix=apis --in-place --record=1`',
-				) as string,
+				message: wording('helm-triage repair shop/web --fix=apis --in-place --record=1'),
 			},
 		]);
 	});

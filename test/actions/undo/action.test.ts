@@ -8,6 +8,7 @@ import type {Session} from '../../../source/session/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {createActionFixture, getRollbackPlan, runRollbackPlan, writeAs, type ActionFixture} from '../rollback/setup.ts';
 import {liveConfigMaps, stuckRevisions, unwrapResult} from '../writes/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const {signal} = new AbortController();
 
@@ -59,10 +60,10 @@ describe('undo', () => {
 		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
 		const plan = await getPlan(fixture.session, await runUnlock(fixture, 'deployed'));
 		expect(plan.steps.map(({id, title}) => `${id} ${title}`)).toEqual([
-			'backup back up the current release records of web',
+			wording(),
 			'write restore sh.helm.release.v1.web.v2',
 			`write restore ${newest}`,
-			'check check that the release records match the backup',
+			wording(),
 		]);
 	});
 

@@ -10,6 +10,7 @@ import {buildFieldChange} from '../../../source/actions/plan/writes.ts';
 import {buildManifestDocument, ownershipAnnotations} from '../plan/release.ts';
 import {createActionFixture} from '../rollback/setup.ts';
 import {unwrapResult} from '../writes/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const {signal} = new AbortController();
 const secret = {apiVersion: 'v1', kind: 'Secret', namespace: 'shop', name: 'keys'};
@@ -109,7 +110,7 @@ describe('Secrets that an action changes', () => {
 		const request = {kind: 'undo', backup: backupId, objects: ['secret/other']};
 		expect(
 			await drainSteps(planAction(session, request, {namespace: null, name: '', acknowledge: []}, signal)),
-		).toMatchObject({problem: {code: 'not-found', hint: 'Choose from: Secret/shop/keys.'}});
+		).toMatchObject({problem: {code: 'not-found', hint: wording('Secret/shop/keys')}});
 	});
 });
 
@@ -120,9 +121,6 @@ it('reports a server error during verification as such, not as a changed plan', 
 		cluster: {...session.cluster!, read: async targets => targets.map(() => fail('server-error', 'Status 500.'))},
 	};
 	expect(await drainSteps(executeAction(failing, rollback, await plan(rollback), signal))).toMatchObject({
-		problem: {
-			code: 'server-error',
-			message: 'The plan could not be verified, because a request failed. Status 500.',
-		},
+		problem: {code: 'server-error', message: wording('500')},
 	});
 });

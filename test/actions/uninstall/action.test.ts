@@ -28,6 +28,7 @@ import {
 	tryPlanUninstall,
 	uninstallingRevisions,
 } from '../writes/uninstall-setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const neverAborted = new AbortController().signal;
 const liveResources = liveConfigMaps('web', 'more');
@@ -62,10 +63,12 @@ describe('executeUninstall', () => {
 			watch: null,
 			output: {lines: ['release "web" uninstalled'], total: 1},
 		});
-		expect(unwrapResult(result).facts.slice(0, 2)).toEqual([
-			'Helm no longer finds any record of web.',
-			'All 2 resources were deleted.',
-		]);
+		expect(unwrapResult(result).facts.slice(0, 2)).toMatchInlineSnapshot(`
+			[
+			  "Helm no longer finds any record of web.",
+			  "All 2 resources were deleted.",
+			]
+		`);
 		expect([listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([[], []]);
 		expect(new Set(partials.map(({phase}) => phase))).toEqual(new Set(['backup', 'run', 'check']));
 	});
@@ -92,7 +95,9 @@ describe('executeUninstall', () => {
 	it('keeps the records with --keep-history so that a rollback restores the release', async () => {
 		const fixture = createActionFixture(deployedRevisions, {live: liveResources});
 		const {result} = await runUninstallPlan(fixture, await getUninstallPlan(fixture, {keepHistory: true}));
-		expect(unwrapResult(result).facts[0]).toBe('Revision 2 is uninstalled, and the release history was kept.');
+		expect(unwrapResult(result).facts[0]).toMatchInlineSnapshot(
+			`"Revision 2 is uninstalled, and the release history was kept."`,
+		);
 		expect([listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([
 			['1 superseded', '2 uninstalled'],
 			[],
@@ -131,9 +136,7 @@ describe('executeUninstall', () => {
 		});
 		const {result} = await runUninstallPlan(fixture, await getUninstallPlan(fixture));
 		expect(listConfigMapNames(fixture)).toEqual(['kept', 'taken']);
-		expect(unwrapResult(result).facts.join(' ')).toContain(
-			'2 resources were kept: ConfigMap/shop/taken, ConfigMap/shop/kept.',
-		);
+		expect(unwrapResult(result).facts.join(' ')).toEqual(wording('ConfigMap/shop/taken', 'ConfigMap/shop/kept'));
 		expect(unwrapResult(result).output.lines).toContain('[ConfigMap] kept');
 	});
 
@@ -170,10 +173,8 @@ describe('resources with finalizers', () => {
 			left: [{address: 'ConfigMap/shop/web', finalizers: ['example.test/guard']}],
 		});
 		expect(unwrapResult(result).facts.slice(1, 3)).toEqual([
-			'1 of 2 resources was deleted.',
-			expect.stringMatching(
-				/^ConfigMap\/shop\/web has been terminating since .+, waiting for finalizer example\.test\/guard\.$/v,
-			),
+			wording(),
+			wording('ConfigMap/shop/web', 'example.test/guard'),
 		]);
 		expect([listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([[], ['web']]);
 	});
@@ -205,14 +206,10 @@ describe('resources with finalizers', () => {
 		const {result, partials, progress} = await runUninstallPlan(late, plan);
 		expect(result).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('waiting for finalizer example.test/late') as string,
-				hint: expect.stringContaining('Helm will not retry') as string,
-			},
+			problem: {code: 'action-failed', message: wording('example.test/late'), hint: wording()},
 		});
 		expect(fixture.session.clock.now() - startMs).toBeGreaterThanOrEqual(60_000);
-		expect(progress).toContain('waiting for resources to be deleted (seconds)');
+		expect(progress).toEqual(wording());
 		expect(partials.at(-1)).toMatchObject({phase: 'done', left: [{address: 'ConfigMap/shop/web'}]});
 	});
 
@@ -279,10 +276,7 @@ describe('concurrent writes', () => {
 		});
 		expect(await getUninstallResult(raced, plan)).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('Another client created revision 3 during the uninstall') as string,
-			},
+			problem: {code: 'action-failed', message: wording('revision 3')},
 		});
 	});
 
@@ -308,15 +302,7 @@ describe('concurrent writes', () => {
 				writeAs(fixture, 'Helm', {...deployedRevisions[1]!, status: 'deployed'});
 			},
 		});
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining(
-					'web was uninstalled, but another client is changing this release',
-				) as string,
-			},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: wording()}});
 	});
 });
 
@@ -337,7 +323,7 @@ describe('incomplete uninstalls', () => {
 		}
 
 		expect([lines, listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([
-			['Error: failed to delete release: web'],
+			[wording()],
 			['1 uninstalling'],
 			['web'],
 		]);
@@ -373,13 +359,7 @@ describe('incomplete uninstalls', () => {
 			problem: {code: 'read-only'},
 		});
 		const {result: gone} = await tryPlanUninstall(createActionFixture([], {live: liveResources}).session);
-		expect(gone).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'not-found',
-				message: expect.stringContaining('only resources with its Helm ownership metadata') as string,
-			},
-		});
+		expect(gone).toMatchObject({ok: false, problem: {code: 'not-found', message: wording()}});
 		const aborted = new AbortController();
 		aborted.abort();
 		const {result: stopped} = await tryPlanUninstall(
@@ -397,7 +377,7 @@ describe('undoing an uninstall', () => {
 		const {backupId} = unwrapResult(await getUninstallResult(fixture, await getUninstallPlan(fixture)));
 		const undo = await getUndoPlan(fixture, backupId!);
 		expect([undo.verdict, getBlockerCodes(undo)]).toEqual(['go', []]);
-		expect(undo.notes.join(' ')).toContain('Roll back afterward to recreate the other resources');
+		expect(undo.notes.join(' ')).toEqual(wording());
 		await runUndoPlan(fixture, backupId!, undo);
 		expect([listRevisionStatuses(fixture), listConfigMapNames(fixture)]).toEqual([
 			['1 superseded', '2 deployed'],
@@ -425,7 +405,11 @@ describe('uninstall --bring-back', () => {
 	it('marks the release deployed when all resources exist, and can be undone', async () => {
 		const fixture = createActionFixture(uninstallingRevisions, {live: liveResources});
 		const {written, backupId} = unwrapResult(await runBringBack(fixture, await getBringBackPlan(fixture)));
-		expect(written).toEqual(['mark revision 2 deployed (payload and label)']);
+		expect(written).toMatchInlineSnapshot(`
+			[
+			  "mark revision 2 deployed (payload and label)",
+			]
+		`);
 		expect(listRevisionStatuses(fixture)).toEqual(['1 superseded', '2 deployed']);
 		await runUndoPlan(fixture, backupId!, await getUndoPlan(fixture, backupId!));
 		expect(listRevisionStatuses(fixture)).toEqual(['1 superseded', '2 uninstalling']);

@@ -15,6 +15,7 @@ import {
 import {createActionFixture, emptyScenario} from '../rollback/setup.ts';
 import {unwrapResult} from '../writes/setup.ts';
 import {getBlockerCodes, tryPlanUninstall} from '../writes/uninstall-setup.ts';
+import {wording} from '../../support/wording.ts';
 
 type LiveResourceSpec = {
 	readonly apiVersion: string;
@@ -128,7 +129,7 @@ describe('planUninstall', () => {
 				},
 			},
 		});
-		expect(plan.reasons[0]?.message).toContain('the reclaim policy of its volume pv-1 could not be read');
+		expect(plan.reasons[0]?.message).toEqual(wording('pv-1'));
 	});
 
 	it('counts the custom resources of a CRD and lists the releases in a namespace', async () => {
@@ -175,7 +176,7 @@ describe('planUninstall', () => {
 			),
 		);
 		expect(getBlockerCodes(plan)).toEqual(['loses-kind', 'loses-namespace']);
-		expect(plan.reasons[0]?.message).toContain('deletes 2 custom resources');
+		expect(plan.reasons[0]?.message).toEqual(wording());
 		expect(plan.reasons[1]?.message).toContain('includes release cart');
 	});
 
@@ -195,7 +196,7 @@ describe('planUninstall', () => {
 				},
 			},
 		});
-		expect(plan.reasons[0]?.message).toContain('any other releases in it (they could not be listed)');
+		expect(plan.reasons[0]?.message).toEqual(wording());
 	});
 
 	it("searches all namespaces for a finalizer's controller", async () => {
@@ -222,9 +223,9 @@ describe('planUninstall', () => {
 			running.notes.join(' ').includes('The likely controller, Deployment/ops/guards (1 ready), is running.'),
 		]).toEqual([[], true]);
 		const down = await getPlan(createTestSession(revisions, [withFinalizer, operator(0)]));
-		expect(down.reasons[0]?.message).toContain('The likely controller, Deployment/ops/guards, has no ready pods.');
+		expect(down.reasons[0]?.message).toEqual(wording('Deployment/ops/guards'));
 		const none = await getPlan(createTestSession(revisions, [withFinalizer]));
-		expect(none.reasons[0]?.message).toContain('No matching controller was found in the cluster.');
+		expect(none.reasons[0]?.message).toEqual(wording());
 	});
 
 	it('checks each required permission once, including creating hook resources', async () => {

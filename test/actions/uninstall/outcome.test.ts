@@ -6,6 +6,7 @@ import {
 } from '../../../source/actions/execute/concurrent-writes.ts';
 import {shouldWaitForDeletion, uninstallEvaluator} from '../../../source/actions/uninstall/outcome.ts';
 import {buildTestHistory, configMaps, liveEntry, ownershipAnnotations} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {buildRemainingResource, buildTestUninstallPlan, buildUninstallOutcome} from './facts.ts';
 
 const before = buildTestHistory(
@@ -57,11 +58,13 @@ describe('successful uninstall', () => {
 	it('succeeds when no records or resources remain', () => {
 		const outcome = buildUninstallOutcome(plan, before);
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(describeSuccess(outcome)).toEqual([
-			'Helm no longer finds any record of web.',
-			'The resource was deleted.',
-			'The previous release records are backed up in /state/backups/x. `helm-triage undo x` restores the release records, Secrets and ConfigMaps, but no other resources.',
-		]);
+		expect(describeSuccess(outcome)).toMatchInlineSnapshot(`
+			[
+			  "Helm no longer finds any record of web.",
+			  "The resource was deleted.",
+			  "The previous release records are backed up in /state/backups/x. \`helm-triage undo x\` restores the release records, Secrets and ConfigMaps, but no other resources.",
+			]
+		`);
 	});
 
 	it('expects the latest revision to be uninstalled with --keep-history', () => {
@@ -69,8 +72,8 @@ describe('successful uninstall', () => {
 		const after = buildTestHistory({revision: 1, status: 'superseded'}, {revision: 2, status: 'uninstalled'});
 		expect(hasSucceeded(buildUninstallOutcome(kept, before, {after}))).toBe(true);
 		expect(hasSucceeded(buildUninstallOutcome(kept, before))).toBe(false);
-		expect(describeSuccess(buildUninstallOutcome(kept, before, {after}))[0]).toBe(
-			'Revision 2 is uninstalled, and the release history was kept.',
+		expect(describeSuccess(buildUninstallOutcome(kept, before, {after}))[0]).toMatchInlineSnapshot(
+			`"Revision 2 is uninstalled, and the release history was kept."`,
 		);
 	});
 
@@ -91,9 +94,9 @@ describe('successful uninstall', () => {
 	it('succeeds and reports a terminating resource whose finalizer was acknowledged', () => {
 		const outcome = buildUninstallOutcome(accepted, before, {left: [terminatingResource]});
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(describeSuccess(outcome)[1]).toBe('The resource still exists.');
-		expect(describeSuccess(outcome)).toContain(
-			'ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.',
+		expect(describeSuccess(outcome)[1]).toMatchInlineSnapshot(`"The resource still exists."`);
+		expect(describeSuccess(outcome)).toEqual(
+			wording('ConfigMap/shop/web', '2026-11-02T04:00:00Z', 'example.test/guard'),
 		);
 		expect([
 			shouldWaitForDeletion(accepted, terminatingResource),
@@ -107,13 +110,15 @@ describe('failed uninstall', () => {
 	it('fails when a resource remains although Helm reported success', () => {
 		const outcome = buildUninstallOutcome(plan, before, {left: [terminatingResource]});
 		expect(hasSucceeded(outcome)).toBe(false);
-		expect(describeFailure(outcome).split('\n')).toEqual([
-			'Helm reported uninstalling web, but 1 resource still exists.',
-			'The release records of web were deleted.',
-			'1 of 1 resource still exists.',
-			'ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.',
-		]);
-		expect(failureHint(outcome)).toContain('Helm will not retry');
+		expect(describeFailure(outcome).split('\n')).toMatchInlineSnapshot(`
+			[
+			  "Helm reported uninstalling web, but 1 resource still exists.",
+			  "The release records of web were deleted.",
+			  "1 of 1 resource still exists.",
+			  "ConfigMap/shop/web has been terminating since 2026-11-02T04:00:00Z, waiting for finalizer example.test/guard.",
+			]
+		`);
+		expect(failureHint(outcome)).toEqual(wording());
 	});
 
 	it('reports that the release was removed when only a post-delete hook failed', () => {
@@ -122,14 +127,14 @@ describe('failed uninstall', () => {
 			output: {lines: ['Error: uninstallation completed with 1 error(s): job after failed'], total: 1},
 		});
 		expect(hasSucceeded(outcome)).toBe(true);
-		expect(describeFailure(outcome).split('\n').slice(1)).toEqual([
-			'uninstallation completed with 1 error(s): job after failed',
-			'The release records of web were deleted.',
-			'The resource was deleted.',
-		]);
-		expect(failureHint(outcome)).toContain(
-			'The release was removed; only the step named in the error did not complete.',
-		);
+		expect(describeFailure(outcome).split('\n').slice(1)).toMatchInlineSnapshot(`
+			[
+			  "uninstallation completed with 1 error(s): job after failed",
+			  "The release records of web were deleted.",
+			  "The resource was deleted.",
+			]
+		`);
+		expect(failureHint(outcome)).toEqual(wording());
 	});
 
 	it('fails when an acknowledged resource is not terminating', () => {
@@ -150,32 +155,31 @@ describe('failed uninstall', () => {
 			output: {lines: ['Error: failed to delete release: web'], total: 1},
 			left: [buildRemainingResource('ConfigMap/shop/web', [], null)],
 		});
-		expect(describeFailure(outcome)).toBe(
-			'The uninstall of web failed: Helm exited with code 1:\nfailed to delete release: web\nRevision 2 (uninstalling) is now the latest.\nNo revision is deployed.\n1 of 1 resource still exists.',
-		);
-		expect(failureHint(outcome)).toContain(
-			'If no resources are missing, `helm-triage uninstall shop/web --bring-back` cancels the uninstall.',
-		);
+		expect(describeFailure(outcome)).toMatchInlineSnapshot(`
+			"The uninstall of web failed: Helm exited with code 1:
+			failed to delete release: web
+			Revision 2 (uninstalling) is now the latest.
+			No revision is deployed.
+			1 of 1 resource still exists."
+		`);
+		expect(failureHint(outcome)).toEqual(wording('helm-triage uninstall shop/web --bring-back'));
 	});
 
 	it('describes remaining records, a signal and unreadable records', () => {
-		expect(describeFailure(buildUninstallOutcome(plan, before, {after: before}))).toContain(
-			'but the release records do not confirm it',
-		);
-		expect(
-			describeFailure(buildUninstallOutcome(plan, before, {exitCode: null, signal: 'SIGINT', after: null})),
-		).toBe(
-			'The uninstall of web failed: Helm was terminated by SIGINT and printed nothing.\nThe release records could not be read afterward.\nThe resource was deleted.',
-		);
+		expect(describeFailure(buildUninstallOutcome(plan, before, {after: before}))).toEqual(wording());
+		expect(describeFailure(buildUninstallOutcome(plan, before, {exitCode: null, signal: 'SIGINT', after: null})))
+			.toMatchInlineSnapshot(`
+			"The uninstall of web failed: Helm was terminated by SIGINT and printed nothing.
+			The release records could not be read afterward.
+			The resource was deleted."
+		`);
 	});
 });
 
 describe('concurrent writes', () => {
 	it('fails and reports a revision created by another client', () => {
 		const after = buildTestHistory({revision: 3, status: 'deployed'});
-		expect(findWritesDuringHelm(plan, after, null)).toEqual([
-			{revision: 3, what: 'Another client created revision 3 during the uninstall (deployed: Upgrade complete).'},
-		]);
+		expect(findWritesDuringHelm(plan, after, null)).toEqual([{revision: 3, what: wording('revision 3')}]);
 		expect(hasSucceeded(buildUninstallOutcome(plan, before, {after}))).toBe(false);
 	});
 

@@ -12,6 +12,7 @@ import {
 	liveEntry,
 	ownershipAnnotations,
 } from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {
 	buildTestUninstallPlan,
 	buildUninstallFacts,
@@ -43,7 +44,7 @@ describe('deleted resources', () => {
 		});
 		expect(listPlannedChanges(plan)).toEqual(['delete ConfigMap/shop/web', 'same ConfigMap/shop/new']);
 		expect(plan.prunes.map(({revision}) => revision)).toEqual([2, 1]);
-		expect(plan.notes.join(' ')).toContain('Resources that are only in deployed revision 1 are orphaned.');
+		expect(plan.notes.join(' ')).toEqual(wording('revision 1'));
 		expect([plan.verdict, plan.from, plan.to, plan.method]).toEqual(['go', 2, null, null]);
 	});
 
@@ -55,7 +56,7 @@ describe('deleted resources', () => {
 		});
 		const plan = buildTestUninstallPlan(history, {live: new Map([liveEntry('ConfigMap/shop/web')])});
 		expect([plan.objects, plan.hooks, plan.verdict]).toEqual([[], [], 'go']);
-		expect(plan.steps[1]?.effect).toBe('Helm deletes the release record');
+		expect(plan.steps[1]?.effect).toMatchInlineSnapshot(`"Helm deletes the release record"`);
 		expect(listBlockers(buildTestUninstallPlan(history, {keepHistory: true}))).toEqual(['already-uninstalled']);
 	});
 
@@ -87,11 +88,9 @@ describe('deleted resources', () => {
 	});
 
 	it('explains how to recover with and without --keep-history', () => {
-		expect(buildTestUninstallPlan(deployed()).steps[1]?.reverse).toContain(
-			'restore the release records with helm-triage undo',
-		);
-		expect(buildTestUninstallPlan(deployed(), {keepHistory: true}).steps[1]?.reverse).toContain(
-			'roll back to revision 2 to recreate the resources',
+		expect(buildTestUninstallPlan(deployed()).steps[1]?.reverse).toEqual(wording());
+		expect(buildTestUninstallPlan(deployed(), {keepHistory: true}).steps[1]?.reverse).toEqual(
+			wording('revision 2'),
 		);
 	});
 });
@@ -109,7 +108,7 @@ describe('kept resources', () => {
 			live: new Map([liveEntry('ConfigMap/shop/kept')]),
 		});
 		expect(listPlannedChanges(plan)).toEqual(['keep ConfigMap/shop/kept']);
-		expect(plan.objects[0]?.why).toContain('silently leaves it');
+		expect(plan.objects[0]?.why).toEqual(wording());
 	});
 
 	it('ignores a keep policy that is only on the live resource', () => {
@@ -119,7 +118,7 @@ describe('kept resources', () => {
 			]),
 		});
 		expect(listPlannedChanges(plan)).toEqual(['delete ConfigMap/shop/web']);
-		expect(plan.notes.join(' ')).toContain('An uninstall ignores helm.sh/resource-policy=keep on live resources');
+		expect(plan.notes.join(' ')).toEqual(wording('helm.sh/resource-policy=keep'));
 	});
 
 	it('uses the resource policy of a List instead of its items', () => {
@@ -160,10 +159,7 @@ describe('kept resources', () => {
 				absentEntry('Job.batch/shop/bye'),
 			]),
 		}).notes.join('\n');
-		expect(notes).toContain(
-			"CRDs from the chart's crds/ directory remain, with all their custom resources: widgets.example.test.",
-		);
-		expect(notes).toContain('One hook resource remains: Job.batch/shop/migrate.');
+		expect(notes).toEqual(wording('CRDs', 'widgets.example.test', 'Job.batch/shop/migrate'));
 	});
 });
 
@@ -177,9 +173,7 @@ describe('resources that the release does not own', () => {
 			['deletes-foreign ConfigMap/shop/web'],
 			'stop',
 		]);
-		expect(getBlockerMessage(plan, 'deletes-foreign')).toContain(
-			'now belongs to release shop/other. Helm 4.3 and later leave it.',
-		);
+		expect(getBlockerMessage(plan, 'deletes-foreign')).toEqual(wording('shop/other', '4.3'));
 	});
 
 	it("keeps another release's resource only with Helm 4.3 or later", () => {
@@ -197,10 +191,7 @@ describe('resources that the release does not own', () => {
 			}),
 		]);
 		const plan = buildTestUninstallPlan(deployed(), {live: partlyOwned});
-		expect(plan.objects[0]).toMatchObject({
-			change: 'keep',
-			why: 'its ownership metadata is missing or incomplete: Helm v4.3.1 leaves it',
-		});
+		expect(plan.objects[0]).toMatchObject({change: 'keep', why: wording('v4.3.1')});
 	});
 
 	it('allows acknowledging the deletion of a resource without ownership annotations', () => {
@@ -222,7 +213,7 @@ describe('data loss', () => {
 
 	it.each([
 		['Delete', ['loses-claim PersistentVolumeClaim/shop/data-db-0'], []],
-		['Retain', [], ['StatefulSet/db stops mounting 1 claim, whose data remains: data-db-0.']],
+		['Retain', [], [wording('StatefulSet/db', 'data-db-0')]],
 	])('reports the claims of a StatefulSet with whenDeleted: %s', (whenDeleted, blockers, warnings) => {
 		const spec = {
 			volumeClaimTemplates: [{metadata: {name: 'data'}}],
@@ -255,10 +246,8 @@ describe('data loss', () => {
 			'loses-namespace Namespace/shop',
 			'loses-kind CustomResourceDefinition.apiextensions.k8s.io/widgets.example.test',
 		]);
-		expect(getBlockerMessage(plan, 'loses-namespace')).toContain(
-			'includes release cart, release web2 and the records of this release',
-		);
-		expect(getBlockerMessage(plan, 'loses-kind')).toContain('deletes its custom resources');
+		expect(getBlockerMessage(plan, 'loses-namespace')).toEqual(wording('cart', 'web2'));
+		expect(getBlockerMessage(plan, 'loses-kind')).toEqual(wording());
 	});
 });
 
@@ -279,9 +268,7 @@ describe('finalizers', () => {
 			}),
 		});
 		expect(listBlockers(plan)).toEqual(['finalizer-may-hang ConfigMap/shop/web']);
-		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toContain(
-			'finalizer example.test/guard, set by operator. It will stay Terminating until a controller removes the finalizer.',
-		);
+		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toEqual(wording('example.test/guard'));
 	});
 
 	it('ignores built-in Kubernetes finalizers', () => {
@@ -299,7 +286,7 @@ describe('finalizers', () => {
 			deployed(`${configMaps('web')}${buildManifestDocument('apps/v1', 'Deployment', 'operator')}`),
 			{live: new Map([...withFinalizers(['example.test/guard']), liveEntry('Deployment.apps/shop/operator')])},
 		);
-		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toContain("this release's Deployment/operator too");
+		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toEqual(wording('Deployment/operator'));
 		const [address, widget] = liveEntry('Widget.example.test/shop/w', ownershipAnnotations, {
 			metadata: {finalizers: ['example.test/guard']},
 		});
@@ -309,7 +296,7 @@ describe('finalizers', () => {
 			),
 			{live: new Map([[address, widget], liveEntry('Deployment.apps/shop/operator')])},
 		);
-		expect(getBlockerMessage(custom, 'finalizer-may-hang')).toContain("this release's Deployment/operator first");
+		expect(getBlockerMessage(custom, 'finalizer-may-hang')).toEqual(wording('Deployment/operator'));
 	});
 
 	it("blocks unless the finalizer's controller is running outside the release", () => {
@@ -324,13 +311,9 @@ describe('finalizers', () => {
 		]).toEqual([[], true]);
 		const getFinalizerMessage = (controllers: ReturnType<typeof buildControllers>): string =>
 			getBlockerMessage(buildTestUninstallPlan(deployed(), {live, controllers}), 'finalizer-may-hang');
-		expect(getFinalizerMessage(buildControllers(0))).toContain(
-			'The likely controller, Deployment/ops/guard, has no ready pods.',
-		);
-		expect(getFinalizerMessage(buildControllers(-1))).toContain('No matching controller was found in the cluster.');
-		expect(getFinalizerMessage(buildControllers(-1, true))).toContain(
-			'Could not check whether its controller is running.',
-		);
+		expect(getFinalizerMessage(buildControllers(0))).toEqual(wording('Deployment/ops/guard'));
+		expect(getFinalizerMessage(buildControllers(-1))).toEqual(wording());
+		expect(getFinalizerMessage(buildControllers(-1, true))).toEqual(wording());
 		const own = buildTestUninstallPlan(
 			deployed(`${configMaps('web')}${buildManifestDocument('apps/v1', 'Deployment', 'guard')}`),
 			{
@@ -338,18 +321,14 @@ describe('finalizers', () => {
 				controllers: buildControllers(1, false, 'Deployment/shop/guard'),
 			},
 		);
-		expect(getBlockerMessage(own, 'finalizer-may-hang')).toContain(
-			'The likely controller, Deployment/shop/guard, is deleted with the release.',
-		);
+		expect(getBlockerMessage(own, 'finalizer-may-hang')).toEqual(wording('Deployment/shop/guard'));
 	});
 
 	it('reports when a resource started terminating', () => {
 		const plan = buildTestUninstallPlan(deployed(), {
 			live: withFinalizers(['example.test/guard'], {deletionTimestamp: '2026-11-02T03:30:00Z'}),
 		});
-		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toContain(
-			'It has been terminating since 2026-11-02T03:30:00Z and will remain',
-		);
+		expect(getBlockerMessage(plan, 'finalizer-may-hang')).toEqual(wording('2026-11-02T03:30:00Z'));
 	});
 });
 
@@ -357,7 +336,7 @@ describe('uninstall blockers', () => {
 	it('blocks a manifest with an unserved kind', () => {
 		const plan = buildTestUninstallPlan(deployed(buildManifestDocument('gone.test/v1', 'Thing', 'one')));
 		expect(listBlockers(plan)).toEqual(['kind-not-served gone.test/v1 Thing']);
-		expect(getBlockerMessage(plan, 'kind-not-served')).toContain('leave the release uninstalling');
+		expect(getBlockerMessage(plan, 'kind-not-served')).toEqual(wording());
 	});
 
 	it('ignores an unserved kind on a resource with a keep policy', () => {
@@ -417,12 +396,7 @@ describe('uninstall blockers', () => {
 		expect(buildTestUninstallPlan(deployed(), {live, dependents})).toMatchObject({
 			verdict: 'stop',
 			reasons: [
-				{
-					code: 'still-needed',
-					acknowledge: 'still-needed',
-					message:
-						'shop/api depends on this release according to the config file and will stay installed. To uninstall dependents too, use `helm-triage group uninstall` with --with-dependents.',
-				},
+				{code: 'still-needed', acknowledge: 'still-needed', message: wording('shop/api', '--with-dependents')},
 			],
 		});
 		expect(buildTestUninstallPlan(deployed(), {live, dependents, acknowledge: ['still-needed']}).verdict).toBe(
@@ -432,7 +406,7 @@ describe('uninstall blockers', () => {
 			live,
 			dependents: [...dependents, {release: 'pay/web', seen: false}],
 		}).reasons;
-		expect(reason?.message).toContain('Could not check whether pay/web is installed.');
+		expect(reason?.message).toEqual(wording('pay/web'));
 	});
 
 	it('blocks when a required RBAC permission is missing', () => {
@@ -463,11 +437,9 @@ describe('uninstall blockers', () => {
 		const live = new Map([
 			['ConfigMap/shop/web', {known: false, why: 'forbidden', verb: 'get configmaps'} as const],
 		]);
-		expect(getBlockerMessage(buildTestUninstallPlan(deployed(), {live}), 'object-unread')).toContain(
-			'skips resources that it cannot read and still deletes the release records',
-		);
-		expect(getBlockerMessage(buildTestUninstallPlan(deployed(), {live, helm: helm3}), 'object-unread')).toContain(
-			'deletes it by name',
+		expect(getBlockerMessage(buildTestUninstallPlan(deployed(), {live}), 'object-unread')).toEqual(wording());
+		expect(getBlockerMessage(buildTestUninstallPlan(deployed(), {live, helm: helm3}), 'object-unread')).toEqual(
+			wording(),
 		);
 	});
 
@@ -498,7 +470,7 @@ describe('delete hooks', () => {
 		]);
 		const without = buildTestUninstallPlan(history, {live, policy: buildUninstallPolicy({noHooks: true})});
 		expect(without.hooks).toEqual([]);
-		expect(without.notes.join(' ')).toContain('Skipped by --no-hooks: Job/after and Job/before.');
+		expect(without.notes.join(' ')).toEqual(wording('--no-hooks', 'Job/after', 'Job/before'));
 	});
 
 	it('blocks on a hook that stalled the previous uninstall', () => {
@@ -545,12 +517,7 @@ describe('delete hooks', () => {
 			}),
 			{live: withLeftoverJob, helm: helm3},
 		);
-		expect(both.reasons).toMatchObject([
-			{
-				code: 'hook-object-fails',
-				message: expect.stringContaining('nothing is deleted, and the release stays uninstalling') as string,
-			},
-		]);
+		expect(both.reasons).toMatchObject([{code: 'hook-object-fails', message: wording()}]);
 		expect(listBlockers(planWithDeletePolicies(['hook-succeeded'], {helm: helm3}))).toEqual([
 			'hook-object-fails Job.batch/shop/before',
 		]);

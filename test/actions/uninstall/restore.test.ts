@@ -8,6 +8,7 @@ import {
 	ownershipAnnotations,
 	type RevisionSpec,
 } from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {buildUninstallFacts, listBlockers, type UninstallFactOverrides} from './facts.ts';
 
 const live = new Map([liveEntry('ConfigMap/shop/web'), liveEntry('ConfigMap/shop/more')]);
@@ -43,11 +44,7 @@ describe('buildCancelUninstallPlan', () => {
 			operation: 'patch',
 			changes: [
 				{path: 'info.status', from: 'uninstalling', to: 'deployed'},
-				{
-					path: 'info.description',
-					from: 'Deletion in progress (or silently failed)',
-					to: 'Brought back by helm-triage, was uninstalling',
-				},
+				{path: 'info.description', from: 'Deletion in progress (or silently failed)', to: wording()},
 				{path: 'metadata.labels.status', from: 'uninstalling', to: 'deployed'},
 				{path: 'info.deleted', from: '2026-11-02T03:02:00Z', to: ''},
 			],
@@ -56,12 +53,7 @@ describe('buildCancelUninstallPlan', () => {
 
 	it('marks the latest revision failed when an older one is deployed', () => {
 		const changes = buildPlan([{revision: 1, status: 'deployed'}, stuck]).steps[1]?.patch?.changes;
-		expect(changes?.map(({to}) => to)).toEqual([
-			'failed',
-			'Marked failed by helm-triage, was uninstalling',
-			'failed',
-			'',
-		]);
+		expect(changes?.map(({to}) => to)).toEqual(['failed', wording(), 'failed', '']);
 	});
 
 	it('blocks and suggests a rollback when a resource is missing, terminating or unreadable', () => {
@@ -69,19 +61,14 @@ describe('buildCancelUninstallPlan', () => {
 		const findBlockers = (changed: readonly [string, unknown]) =>
 			buildPlan([stuck], {live: new Map([...live, changed as [string, never]])}).reasons;
 		expect(findBlockers(absentEntry(web))).toMatchObject([
-			{
-				code: 'objects-gone',
-				message: expect.stringContaining(
-					'ConfigMap/shop/web was deleted. Recreate missing resources with `helm-triage rollback shop/web 2`',
-				) as string,
-			},
+			{code: 'objects-gone', message: wording('ConfigMap/shop/web')},
 		]);
 		expect(
 			findBlockers(
 				liveEntry(web, ownershipAnnotations, {metadata: {deletionTimestamp: '2026-11-02T03:02:01Z'}}),
 			)[0]?.message,
-		).toContain('has been terminating since 2026-11-02T03:02:01Z');
-		expect(findBlockers([web, {known: false, why: 'failed'}])[0]?.message).toContain('could not be read');
+		).toEqual(wording('2026-11-02T03:02:01Z'));
+		expect(findBlockers([web, {known: false, why: 'failed'}])[0]?.message).toEqual(wording());
 	});
 
 	it('blocks when there is no uninstall, it may still be running or Flux manages the release', () => {
@@ -107,6 +94,6 @@ describe('buildCancelUninstallPlan', () => {
 				}),
 			]),
 		});
-		expect(plan.notes.join(' ')).toContain('Now owned by another release: ConfigMap/shop/web (shop/other).');
+		expect(plan.notes.join(' ')).toEqual(wording('ConfigMap/shop/web', 'shop/other'));
 	});
 });

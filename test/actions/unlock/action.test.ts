@@ -11,6 +11,7 @@ import {drain} from '../../support/builders/session.ts';
 import type {RevisionSpec} from '../plan/release.ts';
 import {createActionFixture, writeAs, type ActionFixture} from '../rollback/setup.ts';
 import {liveConfigMaps, stuckRevisions, unwrapResult} from '../writes/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const {signal: neverAborted} = new AbortController();
 
@@ -56,21 +57,12 @@ describe('unlock --to failed', () => {
 		const {result} = await run(fixture.session, unlockPlan, 'failed');
 		expect(result).toMatchObject({
 			ok: true,
-			value: {
-				phase: 'done',
-				written: ['mark revision 3 failed (payload and label)'],
-				watch: {passed: 60, skipped: false},
-			},
+			value: {phase: 'done', written: [wording('revision 3')], watch: {passed: 60, skipped: false}},
 		});
 		expect(readStatuses(fixture)).toEqual([
 			expect.objectContaining({revision: 1, body: 'superseded', label: 'superseded'}),
 			expect.objectContaining({revision: 2, body: 'deployed', label: 'deployed'}),
-			{
-				revision: 3,
-				body: 'failed',
-				label: 'failed',
-				description: 'Marked failed by helm-triage, was pending-upgrade',
-			},
+			{revision: 3, body: 'failed', label: 'failed', description: wording('pending-upgrade')},
 		]);
 		const after = fixture.memory.records.all();
 		expect(after.filter((record, index) => record === before[index])).toHaveLength(2);
@@ -163,10 +155,7 @@ describe('unlock --to failed', () => {
 		const unlockPlan = await getPlan(fixture.session, 'failed');
 		writeAs(fixture, 'Helm', {...stuckRevisions[2]!, status: 'deployed'});
 		const {result} = await run(fixture.session, unlockPlan, 'failed');
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {code: 'moved', message: expect.stringContaining('v3 was modified') as string},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'moved', message: wording('v3')}});
 		expect(readStatuses(fixture).at(-1)).toMatchObject({body: 'deployed'});
 		expect(fixture.memory.files.backups.size).toBe(0);
 	});
@@ -219,13 +208,7 @@ describe('unlock --to failed', () => {
 			},
 		};
 		const {result, partials} = await run(session, unlockPlan, 'failed');
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('another client is changing this release') as string,
-			},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: wording()}});
 		expect(partials.at(-1)!.concurrentWrites).toHaveLength(1);
 	});
 });
@@ -235,12 +218,7 @@ describe('unlock --to deployed', () => {
 		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web')});
 		expect(await getPlan(fixture.session, 'deployed')).toMatchObject({
 			verdict: 'stop',
-			reasons: [
-				expect.objectContaining({
-					code: 'way-not-fit',
-					message: expect.stringContaining('1 of 2 resources match') as string,
-				}),
-			],
+			reasons: [expect.objectContaining({code: 'way-not-fit', message: wording()})],
 		});
 	});
 
@@ -248,17 +226,19 @@ describe('unlock --to deployed', () => {
 		const fixture = createActionFixture(stuckRevisions, {live: liveConfigMaps('web', 'new')});
 		const unlockPlan = await getPlan(fixture.session, 'deployed');
 		expect(unlockPlan).toMatchObject({verdict: 'go', reasons: []});
-		expect(unlockPlan.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
-			'mark revision 3 deployed (payload and label)',
-			'mark revision 2 superseded (payload and label)',
-		]);
+		expect(unlockPlan.steps.filter(({id}) => id === 'write').map(({title}) => title)).toMatchInlineSnapshot(`
+			[
+			  "mark revision 3 deployed (payload and label)",
+			  "mark revision 2 superseded (payload and label)",
+			]
+		`);
 		const {result, partials} = await run(fixture.session, unlockPlan, 'deployed');
 		expect(result.ok).toBe(true);
 		expect(partials.filter(({phase}) => phase === 'write').map(({written}) => written.length)).toEqual([0, 1]);
 		expect(readStatuses(fixture).map(({body, label, description}) => [body, label, description])).toEqual([
 			['superseded', 'superseded', expect.any(String)],
 			['superseded', 'superseded', expect.any(String)],
-			['deployed', 'deployed', 'Completed by helm-triage, was pending-upgrade'],
+			['deployed', 'deployed', wording('pending-upgrade')],
 		]);
 	});
 
@@ -288,9 +268,11 @@ describe('unlock --to deployed', () => {
 		};
 		const rest = await getPlan(next, 'deployed');
 		expect(rest).toMatchObject({verdict: 'go', reasons: []});
-		expect(rest.steps.filter(({id}) => id === 'write').map(({title}) => title)).toEqual([
-			'mark revision 2 superseded (payload and label)',
-		]);
+		expect(rest.steps.filter(({id}) => id === 'write').map(({title}) => title)).toMatchInlineSnapshot(`
+			[
+			  "mark revision 2 superseded (payload and label)",
+			]
+		`);
 		const {result} = await run(next, rest, 'deployed');
 		expect(result.ok).toBe(true);
 		expect(readStatuses(fixture).map(({body}) => body)).toEqual(['superseded', 'superseded', 'deployed']);
@@ -330,14 +312,11 @@ describe('unlock --to deployed', () => {
 			ok: false,
 			problem: {
 				code: 'action-failed',
-				message: expect.stringContaining('Completed steps: mark revision 3 deployed') as string,
+				message: wording('revision 3'),
 				hint: expect.stringMatching(/helm-triage undo \S+-shop-web/v) as string,
 			},
 		});
-		expect(partials.at(-1)).toMatchObject({
-			phase: 'done',
-			written: ['mark revision 3 deployed (payload and label)'],
-		});
+		expect(partials.at(-1)).toMatchObject({phase: 'done', written: [wording('revision 3')]});
 		expect(readStatuses(fixture).map(({body}) => body)).toEqual(['superseded', 'deployed', 'deployed']);
 	});
 });

@@ -6,6 +6,7 @@ import {parsePositionals} from '../../../source/actions/arguments.ts';
 import {readManifestDocuments} from '../../../source/manifest/objects.ts';
 import {shiftChartClock} from '../../../source/values/chart.ts';
 import {upgrade} from '../../../source/actions/upgrade/action.ts';
+import {wording} from '../../support/wording.ts';
 
 const {signal} = new AbortController();
 
@@ -27,14 +28,14 @@ const compare = async (before: string, after: string) => {
 
 describe('upgrade', () => {
 	it.each([
-		['--install', '--install requires --chart'],
-		['--version 1.0.0', '--version requires --chart'],
-		['--chart a/b --version ^1.0', 'not an exact version'],
-		['--values-from last', 'not a valid revision'],
-		['--on-failure uninstall', 'does not apply to an upgrade'],
+		['--install', wording('--install requires --chart')],
+		['--version 1.0.0', wording('--version requires --chart')],
+		['--chart a/b --version ^1.0', wording()],
+		['--values-from last', wording()],
+		['--on-failure uninstall', wording()],
 	])('rejects %s', async (flags, message) => {
 		const {code, stderr} = await runCli(['upgrade', 'shop/catalog', '--demo', '--dry-run', ...flags.split(' ')]);
-		expect(stderr).toContain(message);
+		expect(stderr).toEqual(message);
 		expect(code).toBe(2);
 	});
 

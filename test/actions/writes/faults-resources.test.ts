@@ -7,6 +7,7 @@ import type {RepairOptions} from '../../../source/triage/detect/records/repairs/
 import {failure} from '../../support/contracts/api-replies.ts';
 import type {ApiObject, ApiReply, ApiRequest} from '../../support/contracts/api-types.ts';
 import {buildStoredHook, ownershipAnnotations, type RevisionSpec} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {atRequest, loseResponse, readRecordStatuses, unauthorized, withClockOffset} from './faults.ts';
 import {confirmRepair, defaultRepairChoice, objectRepairs} from './repair-setup.ts';
 import {isDryRun, startServerFixture, type ServerFixture} from './server-setup.ts';
@@ -233,10 +234,7 @@ describe.each(cases)('write failures during $plan', ({choice, records, method, o
 		);
 		expect(await repair.run(session)).toMatchObject({
 			ok: false,
-			problem: {
-				code: expect.stringMatching(/unreachable|server-error/v) as string,
-				message: expect.stringContaining('Cannot determine whether') as string,
-			},
+			problem: {code: expect.stringMatching(/unreachable|server-error/v) as string, message: wording()},
 		});
 		expect(unwrapResult(await listBackupSummaries(session))[0]).toMatchObject({records: 1});
 	});

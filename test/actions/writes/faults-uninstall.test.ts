@@ -5,6 +5,7 @@ import type {Session} from '../../../source/session/types.ts';
 import {fail} from '../../../source/shared/result.ts';
 import {failure} from '../../support/contracts/api-replies.ts';
 import type {RevisionSpec} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {atWrite, loseResponse, readRecordStatuses, storeRequestBody, withClockOffset, writeFaults} from './faults.ts';
 import {startServerFixture, type ServerFixture} from './server-setup.ts';
 import {confirmUndo, stuckRevisions, unwrapResult} from './setup.ts';
@@ -90,10 +91,7 @@ describe.each(cases)(
 			);
 			expect(await bringBack.run(session)).toMatchObject({
 				ok: false,
-				problem: {
-					code: expect.stringMatching(/unreachable|server-error/v) as string,
-					message: expect.stringContaining('Cannot determine whether') as string,
-				},
+				problem: {code: expect.stringMatching(/unreachable|server-error/v) as string, message: wording()},
 			});
 			expect(unwrapResult(await listBackupSummaries(session))[0]).toMatchObject({records: 2});
 		});

@@ -12,6 +12,7 @@ import {failure} from '../../support/contracts/api-replies.ts';
 import {handleReview} from '../../support/contracts/api-reviews.ts';
 import type {ApiReply, ApiRequest} from '../../support/contracts/api-types.ts';
 import {buildManifestDocument} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {confirmAdopt} from './adopt-setup.ts';
 import {
 	atRequest,
@@ -64,7 +65,7 @@ describe.each([1, 2])('failures at record write %i of 2', number => {
 		const {entries} = unwrapResult(await session.files.readJournal());
 		expect(entries.at(-1)).toMatchObject({step: null, result: 'failed', person: 'jo@example.test'});
 		if (number === 2) {
-			expect(result.ok ? '' : result.problem.message).toContain('Completed steps: mark revision 3 deployed');
+			expect(result.ok ? '' : result.problem.message).toEqual(wording('revision 3'));
 			expect(result.ok ? '' : result.problem.hint).toContain(`helm-triage undo ${backup!.id}`);
 			const undo = await confirmUndo(session, backup!.id);
 			unwrapResult(await undo.run(withClockOffset(session, 1)));
@@ -117,7 +118,7 @@ describe.each([1, 2])('failures at record write %i of 2', number => {
 			ok: false,
 			problem: {
 				code: number === 1 ? (expect.stringMatching(/unreachable|server-error/v) as string) : 'action-failed',
-				message: expect.stringContaining('Cannot determine whether') as string,
+				message: wording(),
 			},
 		});
 		const [backup] = unwrapResult(await listBackupSummaries(session));
@@ -207,8 +208,8 @@ describe('disk failures', () => {
 	it('keeps the writes and warns when the final journal entry fails', async () => {
 		const unlock = await confirmUnlock(fixture.session, 'deployed');
 		const result = await unlock.run(failJournalAfter(fixture.session, 6));
-		expect(result.ok ? result.value.facts.at(-1) : '').toBe(
-			'The outcome could not be added to the journal: Cannot write the journal: no space left on device.',
+		expect(result.ok ? result.value.facts.at(-1) : '').toMatchInlineSnapshot(
+			`"The outcome could not be added to the journal: Cannot write the journal: no space left on device."`,
 		);
 		expect(await readRecordStatuses(fixture.session)).toEqual(done);
 	});
@@ -341,7 +342,7 @@ describe.each([1, 2])('failures at resource patch %i of 2', number => {
 			expect.arrayContaining(['objects/ConfigMap%shop%one.json', 'objects/ConfigMap%shop%two.json']),
 		);
 		if (number === 2) {
-			expect(result.ok ? '' : result.problem.message).toContain('Completed steps: adopt ConfigMap/shop/one.');
+			expect(result.ok ? '' : result.problem.message).toEqual(wording('ConfigMap/shop/one'));
 			const undo = await confirmUndo(session, backup!.id);
 			unwrapResult(await undo.run(withClockOffset(session, 1)));
 			expect(await owners()).toEqual([null, null]);
@@ -499,13 +500,7 @@ describe('failures while creating a revision', () => {
 		);
 		const result = await repair.run(session);
 		repairFixture.script(null);
-		expect(result).toMatchObject({
-			ok: false,
-			problem: {
-				code: 'action-failed',
-				message: expect.stringContaining('Completed steps: create revision 3') as string,
-			},
-		});
+		expect(result).toMatchObject({ok: false, problem: {code: 'action-failed', message: wording('revision 3')}});
 		expect(await readRecordStatuses(session)).toEqual(['deployed/deployed', ...before]);
 		const [backup] = unwrapResult(await listBackupSummaries(session));
 		const undo = await confirmUndo(session, backup!.id);

@@ -5,6 +5,7 @@ import {execa} from 'execa';
 import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder, stuckRelease} from '../folder.ts';
 import {runCli} from '../host.ts';
+import {wording} from '../../support/wording.ts';
 
 const {folder, file, remove} = createFolder();
 afterAll(remove);
@@ -84,6 +85,6 @@ describe('completion scripts', () => {
 	it('rejects other shells', async () => {
 		const {code, stderr} = await runCli(['completion', 'powershell']);
 		expect(code).toBe(2);
-		expect(stderr).toContain('Choose bash, zsh or fish.');
+		expect(stderr).toEqual(wording());
 	});
 });

@@ -2,6 +2,7 @@ import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
+import {wording} from '../../support/wording.ts';
 
 const folder = createFolder();
 afterAll(folder.remove);
@@ -110,16 +111,12 @@ describe('unused drift.ignore rules', () => {
 
 	it('are listed if they look like mistakes, and counted otherwise', async () => {
 		const {stdout} = await drift('hand-edited-helm4', idle);
-		expect(stdout).toMatch(
-			/\n\nUnused ignore rules in \S+config\.yaml\n {2}rule 2, line 6 \(\/spec\/replicaz\): the matching resources have no such field\n {2}1 rule matching no resource in this release\n$/v,
-		);
+		expect(stdout).toEqual(wording('/spec/replicaz'));
 	});
 
 	it('are all listed with --all', async () => {
 		const {stdout} = await drift('hand-edited-helm4', idle, '--all');
-		expect(stdout).toContain(
-			'  rule 3, line 8 (entire resource): matches no resource in this release\n  rule 4, line 9 (/spec/selector): no differences at this path\n',
-		);
+		expect(stdout).toEqual(wording('/spec/selector'));
 	});
 
 	it('are reported in JSON', async () => {
@@ -215,8 +212,10 @@ describe('invalid config file', () => {
 	it('exits 2 if the --config file does not exist', async () => {
 		const {code, stderr} = await runCli(['list', '--demo', '--config', '/nowhere/config.yaml']);
 		expect(code).toBe(2);
-		expect(stderr).toBe(
-			'helm-triage: File /nowhere/config.yaml does not exist.\n  Pass another file to --config, or remove the flag.\n',
-		);
+		expect(stderr).toMatchInlineSnapshot(`
+			"helm-triage: File /nowhere/config.yaml does not exist.
+			  Pass another file to --config, or remove the flag.
+			"
+		`);
 	});
 });

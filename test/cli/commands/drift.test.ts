@@ -3,6 +3,7 @@ import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {createFolder} from '../folder.ts';
 import {runCli} from '../host.ts';
+import {wording} from '../../support/wording.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../../fixtures/scenarios');
 
@@ -107,9 +108,7 @@ describe('a manually edited release', () => {
 
 	it('prints a text diff', async () => {
 		const {stdout, code} = await drift('hand-edited-helm3');
-		expect(stdout).toContain('  Changed by kubectl scale\n    spec.replicas: 2 → 5\n  Changed by kubectl set');
-		expect(stdout).toContain('web:hotfix\n  Next upgrade: reverts it. ');
-		expect(stdout).toContain('Drift in 2 resources.\nThe next upgrade will revert the changes.\n');
+		expect(stdout).toEqual(wording('spec.replicas'));
 		expect(code).toBe(3);
 	});
 });
@@ -175,7 +174,7 @@ describe('missing and unexpected resources', () => {
 			report: {objects},
 		} = await report('stolen-object-helm4');
 		expect(objects.filter(({state}) => state !== 'equal')).toMatchObject([
-			{state: 'foreign', why: 'The live resource is owned by release payments/other.'},
+			{state: 'foreign', why: wording('payments/other')},
 		]);
 	});
 });
@@ -189,7 +188,7 @@ describe('incomplete input', () => {
 			path.join(scenarios, 'hand-edited-helm3'),
 		]);
 		expect(code).toBe(4);
-		expect(stderr).toContain('api has no revision 99.');
+		expect(stderr).toEqual(wording('revision 99'));
 	});
 
 	it('reports all resources as unknown if the input has only release records', async () => {

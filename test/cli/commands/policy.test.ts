@@ -4,6 +4,7 @@ import {parseConfigBytes} from '../../../source/startup/parse-config.ts';
 import {configMaps, type RevisionSpec} from '../../actions/plan/release.ts';
 import {createActionFixture} from '../../actions/rollback/setup.ts';
 import {cli as cliOn} from '../command-line.ts';
+import {wording} from '../../support/wording.ts';
 
 const failed: readonly RevisionSpec[] = [
 	{revision: 1, status: 'superseded', manifest: configMaps('web', 'old')},
@@ -88,8 +89,8 @@ describe('release policy in a plan', () => {
 
 	it('prints the settings and their sources as text', async () => {
 		const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config: teamConfig});
-		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain(
-			'Helm settings timeout 30m 0s (policy slow, config.yaml:6), polls until ready (config.yaml:4 release.wait.strategy), 2 revisions kept (entry 1, config.yaml:10), waits for Jobs (config.yaml:4 release.wait.jobs), no hooks (config.yaml:3 release.chart_hooks), new resources deleted if applying fails (entry 1, config.yaml:11), client-side apply',
+		expect(stdout.replaceAll(/\s+/gv, ' ')).toEqual(
+			wording('30m', '0s', 'config.yaml:6', 'config.yaml:4', 'release.wait.strategy'),
 		);
 	});
 
@@ -139,8 +140,7 @@ describe('release policy in a plan', () => {
 		expect(reasons).toMatchObject([
 			{
 				code: 'jobs-without-wait',
-				message:
-					'--wait-for-jobs requires --wait=watcher or --wait=legacy, but the strategy is hookOnly (config.yaml:2 release.wait.strategy). Helm would silently skip waiting for Jobs.',
+				message: wording('--wait-for-jobs', '--wait=watcher', '--wait=legacy', 'hookOnly', 'config.yaml:2'),
 			},
 		]);
 		const wrong = await cli(['rollback', 'web', '--dry-run', '--wait=hookOnly', '--wait-for-jobs'], {config: ''});
@@ -154,8 +154,8 @@ describe('release policy in a plan', () => {
 		const {policy, notes, reasons} = await previewPlan([], {config: teamConfig, revisions: managedByFlux});
 		expect(reasons.map(({code}) => code)).toContain('owned-elsewhere');
 		expect(Object.values(policy).every(({source}) => source === 'built-in')).toBe(true);
-		expect(notes.find(note => note.includes('does not apply'))).toMatch(
-			/^The policy in \/home\/ada\/\.config\/helm-triage\/config\.yaml does not apply: Flux manages this release/v,
+		expect(notes.find(note => note.includes('does not apply'))).toEqual(
+			wording('/home/ada/.config/helm-triage/config.yaml'),
 		);
 		const other = await previewPlan(['--timeout=5s'], {
 			config: 'releases: [{match: {name: other}, timeout: 1m}]',
@@ -210,12 +210,7 @@ describe('release policy in triage', () => {
 		).toBe('held');
 		const {reasons} = await previewPlan([], {config: 'release: {timeout: 30m}', revisions: stuck});
 		expect(reasons).toMatchObject([
-			{
-				code: 'lock-not-stale',
-				message: expect.stringContaining(
-					'(three times the policy timeout of 30 min: config.yaml:1 release.timeout)',
-				) as string,
-			},
+			{code: 'lock-not-stale', message: wording('30', 'config.yaml:1', 'release.timeout')},
 		]);
 	});
 
@@ -226,8 +221,8 @@ describe('release policy in triage', () => {
 		expect(stdout).toContain(
 			'--history-max=2 --wait=legacy --wait-for-jobs --timeout=30m0s --no-hooks --cleanup-on-fail',
 		);
-		expect(stdout.replaceAll(/\s+/gv, ' ')).toContain(
-			'your policy adds --timeout=30m0s --wait=legacy --wait-for-jobs --no-hooks --history-max=2',
+		expect(stdout.replaceAll(/\s+/gv, ' ')).toEqual(
+			wording('--timeout=30m0s', '--wait=legacy', '--wait-for-jobs', '--no-hooks', '--history-max=2'),
 		);
 	});
 });

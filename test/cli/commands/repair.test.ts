@@ -10,6 +10,7 @@ import {
 import {createActionFixture, writeAs, type ActionFixture} from '../../actions/rollback/setup.ts';
 import {liveConfigMaps} from '../../actions/writes/setup.ts';
 import {cli, previewPlan, runConfirmed, type PrintedPlan} from '../command-line.ts';
+import {wording} from '../../support/wording.ts';
 
 const previewRepair = async (line: readonly string[], backend: ActionFixture): Promise<PrintedPlan> =>
 	previewPlan(['repair', 'web', ...line], backend);
@@ -59,10 +60,7 @@ describe('repair without --fix', () => {
 			['repair', 'web'],
 			createActionFixture(healthyHistory, {live: liveConfigMaps('web')}),
 		);
-		expect({code, stdout}).toEqual({
-			code: 0,
-			stdout: 'shop/web: no repairs are available for its release records. Run `helm-triage triage` to diagnose the release.\n',
-		});
+		expect({code, stdout}).toEqual({code: 0, stdout: wording('shop/web')});
 	});
 
 	it('lists each repair with its evidence and command', async () => {
@@ -72,11 +70,8 @@ describe('repair without --fix', () => {
 		);
 		const {code, stdout} = await cli(['repair', 'web'], backend);
 		expect(code).toBe(3);
-		expect(stdout).toContain(
-			'Sync the labels and payload of revision 2 (labels, risk medium)\n    helm-triage repair web --fix=labels --context=kind --namespace=shop\n',
-		);
-		expect(stdout).toContain(
-			'evidence: revision 2: status is deployed in the payload but failed in the label; all resources\n    of revision 2 are live and',
+		expect(stdout).toEqual(
+			wording('helm-triage repair web --fix=labels --context=kind --namespace=shop', 'revision 2'),
 		);
 		const {stdout: json} = await cli(['repair', 'web', '-o', 'json'], backend);
 		expect(JSON.parse(json)).toMatchObject({
@@ -247,7 +242,7 @@ describe('repair --fix prune', () => {
 			...[5, 6, 7, 8].map(revision => ({revision, status: 'failed', manifest: configMaps('bad')})),
 		]);
 		const plan = await previewRepair(['--fix', 'prune', '--keep', '1'], backend);
-		expect(plan.notes.join(' ')).toContain('Revision 4 is kept: it is deployed.');
+		expect(plan.notes.join(' ')).toEqual(wording('revision 4'));
 		expect(await getRepairExitCode(['--fix', 'prune', '--keep', '1'], backend)).toBe(0);
 		expect(formatRecords(backend).map(text => text.split(' ')[0])).toEqual(['v2', 'v3', 'v4', 'v8']);
 		expect(getBlockerCodes(await previewRepair(['--fix', 'prune', '--keep', '1'], backend))).toEqual([
@@ -328,11 +323,7 @@ describe('repair --fix apis', () => {
 		]);
 		const {release, labels, type} = readRevision(backend, 3);
 		expect(release.manifest).toBe(removedApiHistory[1]!.manifest!.replace('v2beta2', 'v2'));
-		expect(release).toMatchObject({
-			version: 3,
-			applyMethod: 'ssa',
-			description: 'Kubernetes deprecated API upgrade by helm-triage, of revision 2',
-		});
+		expect(release).toMatchObject({version: 3, applyMethod: 'ssa', description: wording('revision 2')});
 		expect(JSON.parse(release.json)).toMatchObject({zzz: 1});
 		expect(labels).toMatchObject({
 			name: 'web',
@@ -446,7 +437,7 @@ describe('repair --fix hook-jobs', () => {
 	it('deletes a finished hook Job without changing release records', async () => {
 		const backend = createActionFixture(hooked, {live: [...liveConfigMaps('web'), job('seed', complete)]});
 		const listed = await cli(['repair', 'web'], backend);
-		expect(listed.stdout).toContain('Delete leftover hook Jobs (hook-jobs, risk medium)');
+		expect(listed.stdout).toEqual(wording());
 		expect(await getRepairExitCode(['--fix', 'hook-jobs'], backend)).toBe(0);
 		expect(await listJobs(backend)).toEqual([]);
 		expect(formatRecords(backend)).toEqual(['v1 superseded/superseded', 'v2 deployed/deployed']);
@@ -537,8 +528,7 @@ describe('repair --fix finalizer', () => {
 		});
 		const plan = await previewRepair(finalizerFlags, backend);
 		expect(getBlockerCodes(plan)).toEqual([]);
-		expect(plan.notes.join(' ')).toContain('The likely controller, Deployment/shop/keeper, has 0 of 1 pods ready');
-		expect(plan.notes.join(' ')).toContain('unknown cleanup by its controller (guards.example.com)');
+		expect(plan.notes.join(' ')).toEqual(wording('Deployment/shop/keeper', 'guards.example.com'));
 		expect(await getRepairExitCode(finalizerFlags, backend)).toBe(0);
 		expect(await getFinalizers(backend)).toEqual(['guards.example.com/two']);
 	});

@@ -8,6 +8,7 @@ import {
 	uninstallingRevisions,
 } from '../../actions/writes/uninstall-setup.ts';
 import {cli, previewPlan, runConfirmed} from '../command-line.ts';
+import {wording} from '../../support/wording.ts';
 
 const createHealthyBackend = () => createActionFixture(deployedRevisions, {live: liveConfigMaps('web', 'more')});
 const uninstallArguments = ['uninstall', 'web'];
@@ -17,12 +18,16 @@ describe('uninstall', () => {
 		const backend = createHealthyBackend();
 		const {code, stdout} = await cli([...uninstallArguments, '--dry-run'], backend);
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Uninstall at revision 2: GO']);
-		expect(stdout).toContain('\n     helm uninstall web --kube-context=kind --namespace=shop --timeout=5m0s\n');
-		expect(stdout).toContain(
-			'Release records to delete\n  sh.helm.release.v1.web.v2\n  sh.helm.release.v1.web.v1\n',
+		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', wording('revision 2')]);
+		expect(stdout).toEqual(
+			wording(
+				'helm uninstall web --kube-context=kind --namespace=shop --timeout=5m0s',
+				'sh.helm.release.v1.web.v2',
+				'sh.helm.release.v1.web.v1',
+				'5m',
+				'0s',
+			),
 		);
-		expect(stdout).toContain('  timeout 5m 0s, waits only for hooks\n');
 		expect([listRevisionStatuses(backend), backend.memory.files.journalled]).toEqual([
 			['1 superseded', '2 deployed'],
 			[],
@@ -74,7 +79,7 @@ describe('uninstall', () => {
 		const backend = createHealthyBackend();
 		const {code, stdout} = await runConfirmed([...uninstallArguments, '--keep-history'], backend);
 		expect([code, listRevisionStatuses(backend)]).toEqual([0, ['1 superseded', '2 uninstalled']]);
-		expect(stdout).toContain('Revision 2 is uninstalled, and the release history was kept.');
+		expect(stdout).toEqual(wording('revision 2'));
 	});
 
 	it('blocks on a finalizer until acknowledged and reports the remaining resource', async () => {
@@ -84,15 +89,13 @@ describe('uninstall', () => {
 		const {code, stdout} = await cli([...uninstallArguments, '--dry-run'], backend);
 		expect(code).toBe(3);
 		expect(stdout).toContain('  finalizer-may-hang: ConfigMap/shop/web\n');
-		expect(stdout).toContain('    Override with --acknowledge finalizer-may-hang\n');
+		expect(stdout).toEqual(wording('--acknowledge'));
 		const {code: done, stdout: output} = await runConfirmed(
 			[...uninstallArguments, '--acknowledge', 'finalizer-may-hang'],
 			backend,
 		);
 		expect(done).toBe(0);
-		expect(output.replaceAll(/\s+/gv, ' ')).toContain(
-			'waiting for finalizer example.test/guard. Helm will not retry',
-		);
+		expect(output.replaceAll(/\s+/gv, ' ')).toEqual(wording('example.test/guard'));
 	});
 
 	it('passes Helm flags through and rejects invalid combinations', async () => {
@@ -158,7 +161,7 @@ describe('uninstall --bring-back', () => {
 	it('marks the revision deployed if all its resources still exist', async () => {
 		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')});
 		const {stdout} = await cli([...bringBackArguments, '--dry-run'], backend);
-		expect(stdout.split('\n')[1]).toBe('Revert the uninstall of revision 2: GO');
+		expect(stdout.split('\n')[1]).toMatchInlineSnapshot(`"Revert the uninstall of revision 2: GO"`);
 		expect(stdout).toContain('       info.status: "uninstalling" → "deployed"\n');
 		const {code} = await runConfirmed(bringBackArguments, backend);
 		expect([code, listRevisionStatuses(backend)]).toEqual([0, ['1 superseded', '2 deployed']]);

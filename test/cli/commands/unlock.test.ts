@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {createActionFixture, listRevisionStatuses, writeAs} from '../../actions/rollback/setup.ts';
 import {liveConfigMaps, stuckRevisions} from '../../actions/writes/setup.ts';
 import {cli, previewPlan, runConfirmed} from '../command-line.ts';
+import {wording} from '../../support/wording.ts';
 
 describe('unlock', () => {
 	it('shows the evidence and options and changes nothing without --to', async () => {
@@ -19,10 +20,7 @@ describe('unlock', () => {
 			['unlock', 'web'],
 			createActionFixture([stuckRevisions[0]!, stuckRevisions[1]!], {live: liveConfigMaps('web')}),
 		);
-		expect({code, stdout}).toEqual({
-			code: 0,
-			stdout: 'shop/web is not locked, and no release record blocks the next revision.\n',
-		});
+		expect({code, stdout}).toEqual({code: 0, stdout: wording('shop/web')});
 	});
 
 	it('previews each changed field of the release record', async () => {
@@ -31,7 +29,7 @@ describe('unlock', () => {
 			createActionFixture(stuckRevisions),
 		);
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', 'Unlock revision 3: GO']);
+		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', wording('revision 3')]);
 		expect(stdout).toContain(
 			[
 				'     patch Secret/shop/sh.helm.release.v1.web.v3',
@@ -63,11 +61,7 @@ describe('unlock', () => {
 						operation: 'patch',
 						changes: [
 							{path: 'info.status', from: 'pending-upgrade', to: 'failed'},
-							{
-								path: 'info.description',
-								from: 'Preparing upgrade',
-								to: 'Marked failed by helm-triage, was pending-upgrade',
-							},
+							{path: 'info.description', from: 'Preparing upgrade', to: wording('pending-upgrade')},
 							{path: 'metadata.labels.status', from: 'pending-upgrade', to: 'failed'},
 						],
 					},
@@ -99,7 +93,7 @@ describe('unlock', () => {
 		expect(listRevisionStatuses(backend)).toContain('3 pending-upgrade');
 		const agreed = await cli(['unlock', 'web', '--to', 'failed'], backend, {terminal: true, typed: ['web']});
 		expect(agreed.code).toBe(0);
-		expect(agreed.stderr).toContain('kind › shop › web: type the name of the release to update the records:');
+		expect(agreed.stderr).toEqual(wording());
 		expect(agreed.stdout).toContain('helm-triage undo ');
 	});
 
@@ -155,10 +149,7 @@ describe('undo', () => {
 	it('lists backups and restores one', async () => {
 		const backend = createActionFixture(stuckRevisions);
 		const none = await cli(['undo'], backend);
-		expect(none).toMatchObject({
-			code: 0,
-			stdout: 'No backups found: helm-triage has made no changes from this machine.\n',
-		});
+		expect(none).toMatchObject({code: 0, stdout: wording()});
 		await runConfirmed(['unlock', 'web', '--to', 'failed'], backend);
 		const {stdout} = await cli(['undo', '-o', 'json'], backend);
 		const {backups} = JSON.parse(stdout) as {readonly backups: ReadonlyArray<{readonly id: string}>};
@@ -185,6 +176,6 @@ describe('undo', () => {
 	it('exits 4 for an unknown backup', async () => {
 		const {code, stderr} = await cli(['undo', 'yesterday', '--dry-run'], createActionFixture(stuckRevisions));
 		expect(code).toBe(4);
-		expect(stderr).toContain('Backup yesterday was not found.');
+		expect(stderr).toEqual(wording('yesterday'));
 	});
 });

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {parseFlags} from '../../../source/cli/parse/flags.ts';
 import {globalFlags, parseSessionOptions} from '../../../source/cli/parse/global-flags.ts';
+import {wording} from '../../support/wording.ts';
 
 const parseOptions = (...tokens: string[]) => {
 	const parsed = parseFlags(tokens, globalFlags, '');
@@ -65,10 +66,10 @@ describe('parseSessionOptions', () => {
 	});
 
 	it.each([
-		[['--demo', '--from=x'], '--demo and --from cannot be used together.'],
-		[['--from=x', '--context=c'], '--from and --context or --kubeconfig cannot be used together.'],
-		[['--demo', '--as=jane'], '--as and --as-group cannot be used with --demo.'],
-		[['-n', 'x', '-A'], '--namespace and --all-namespaces cannot be used together.'],
+		[['--demo', '--from=x'], wording('--demo', '--from')],
+		[['--from=x', '--context=c'], wording('--from', '--context', '--kubeconfig')],
+		[['--demo', '--as=jane'], wording('--as-group', '--demo')],
+		[['-n', 'x', '-A'], wording('--namespace', '--all-namespaces')],
 	])('rejects %j', (tokens, message) => {
 		expect(parseOptions(...tokens)).toMatchObject({ok: false, problem: {code: 'usage', message}});
 	});

@@ -181,7 +181,11 @@ describe('values', () => {
 
 	it('reports a new CEL rule as not checked where an object has the field', () => {
 		const cel = {'x-kubernetes-validations': [{rule: 'self > 1'}]};
-		expect(change({}, cel, {size: 1})).toEqual(['invalid-values unknown spec.size: CEL rule']);
+		expect(change({}, cel, {size: 1})).toMatchInlineSnapshot(`
+			[
+			  "invalid-values unknown spec.size: CEL rule",
+			]
+		`);
 		expect(change({}, cel, {})).toEqual([]);
 		expect(change(cel, {...cel, description: 'new'}, {size: 1})).toEqual([]);
 	});

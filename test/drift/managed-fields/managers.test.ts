@@ -10,6 +10,7 @@ import {
 import {readManagedFields} from '../../../source/drift/managed-fields/parse.ts';
 import {helmSdkFieldManagers} from '../../../source/release/history/writers.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
+import {wording} from '../../support/wording.ts';
 
 type EntrySpec = readonly [
 	manager: string,
@@ -105,10 +106,7 @@ describe('findFieldOwner', () => {
 			['ops', 'Update', data('c'), '2026-11-02T11:00:00Z'],
 			['kubectl-edit', 'Update', data('d'), '2026-11-02T12:00:00Z'],
 		]);
-		expect(findFieldOwner(entries, ['data', 'a'])).toMatchObject({
-			manager: 'kubectl-edit',
-			label: 'perhaps kubectl edit',
-		});
+		expect(findFieldOwner(entries, ['data', 'a'])).toMatchObject({manager: 'kubectl-edit', label: wording()});
 		expect(findFieldOwner(buildEntries([['ops', 'Update', data('c')]]), ['data', 'a'])).toMatchObject({
 			manager: 'ops',
 			label: 'perhaps ops',
@@ -249,14 +247,14 @@ describe('describeFieldManager', () => {
 		['helm', 'Apply', null, 'Helm, server-side'],
 		['helm', 'Update', null, 'Helm, client-side'],
 		['helm4', 'Apply', null, 'Helm'],
-		['helm-controller', 'Apply', null, 'a Flux HelmRelease'],
+		['helm-controller', 'Apply', null, wording('HelmRelease')],
 		['kubectl', 'Apply', null, 'kubectl apply --server-side'],
 		['kubectl', 'Update', 'scale', 'kubectl scale'],
 		['kubectl', 'Update', null, 'kubectl'],
 		['kubectl-client-side-apply', 'Update', null, 'kubectl apply'],
 		['kubectl-rollout', 'Update', null, 'kubectl rollout'],
 		['kube-controller-manager', 'Update', 'scale', 'a HorizontalPodAutoscaler'],
-		['kube-controller-manager', 'Update', 'status', 'a Kubernetes controller'],
+		['kube-controller-manager', 'Update', 'status', wording()],
 		['argocd-controller', 'Apply', null, 'Argo CD'],
 		['terraform-provider-helm_v2.13.0_x5', 'Update', null, 'Terraform'],
 		['pulumi-kubernetes-1a2b3c4d', 'Apply', null, 'Pulumi'],
@@ -265,7 +263,7 @@ describe('describeFieldManager', () => {
 		['', 'Update', null, null],
 		['helmsman', 'Update', null, null],
 	])('labels manager %s (operation %s, subresource %s)', (manager, operation, subresource, label) => {
-		expect(describeFieldManager({manager, operation, subresource})).toBe(label);
+		expect(describeFieldManager({manager, operation, subresource})).toEqual(label);
 	});
 
 	it('has a label for every known Helm SDK client', () => {

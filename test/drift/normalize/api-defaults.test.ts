@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {apiDefaultNormalizer} from '../../../source/drift/normalize/server-fields.ts';
 import {defaultedFieldNames} from '../../../source/drift/schema/defaults.ts';
 import {hasSchemaField} from '../../../source/drift/schema/lookup.ts';
+import {wording} from '../../support/wording.ts';
 import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 const container = ['spec', 'template', 'spec', 'containers', 0];
@@ -297,9 +298,7 @@ it.each<[string, NormalizerCase]>([
 		},
 	],
 ])('ignores the API default for %s', (_, testCase) => {
-	expect(runNormalizer(apiDefaultNormalizer, testCase)).toBe(
-		'the API server sets this default when the manifest omits the field',
-	);
+	expect(runNormalizer(apiDefaultNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([

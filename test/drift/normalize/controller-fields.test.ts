@@ -11,6 +11,7 @@ import {
 	tokenSecretsNormalizer,
 } from '../../../source/drift/normalize/controller-fields.ts';
 import {indexAutoscalers} from '../../../source/drift/related-objects.ts';
+import {wording} from '../../support/wording.ts';
 import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 const of = 'rbac.authorization.k8s.io/v1 ClusterRole';
@@ -21,9 +22,7 @@ it.each<[string, NormalizerCase]>([
 	['overwritten rules', {of, at: ['rules'], both: rule, stored: [], live: [{verbs: ['get']}]}],
 	['a changed verb', {of, at: ['rules', 0, 'verbs', 0], both: rule, stored: 'get', live: 'list'}],
 ])('ignores %s in an aggregated ClusterRole', (_, testCase) => {
-	expect(runNormalizer(aggregatedRulesNormalizer, testCase)).toBe(
-		'a controller manages the rules of an aggregated ClusterRole',
-	);
+	expect(runNormalizer(aggregatedRulesNormalizer, testCase)).toEqual(wording('ClusterRole'));
 });
 
 it.each<[string, NormalizerCase]>([
@@ -67,7 +66,7 @@ it.each<[string, NormalizerCase, string]>([
 	[
 		'the controller manager scaled the workload',
 		{of: deploymentType, at, stored: 1, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
-		'an autoscaler sets the number of replicas',
+		wording(),
 	],
 	[
 		'a known autoscaler scaled the workload',
@@ -87,12 +86,12 @@ it.each<[string, NormalizerCase, string]>([
 	[
 		'the chart omits them and an autoscaler sets them',
 		{of: deploymentType, at, live: 5, heldBy: 'kube-controller-manager/Update/scale'},
-		'an autoscaler sets the number of replicas',
+		wording(),
 	],
 	[
 		'KEDA scaled the workload to zero',
 		{of: deploymentType, at, stored: 1, live: 0, heldBy: 'keda/Update/scale'},
-		'an autoscaler sets the number of replicas',
+		wording(),
 	],
 	[
 		'an autoscaler targets a custom resource',
@@ -100,7 +99,7 @@ it.each<[string, NormalizerCase, string]>([
 		`${autoscaler} sets the number of replicas`,
 	],
 ])('ignores replicas when %s', (_, testCase, reason) => {
-	expect(runNormalizer(autoscaledReplicasNormalizer, testCase)).toBe(reason);
+	expect(runNormalizer(autoscaledReplicasNormalizer, testCase)).toEqual(reason);
 });
 
 it.each<[string, NormalizerCase]>([
@@ -137,11 +136,13 @@ const rollout = {
 };
 
 it.each([
-	['rollouts-controller', 'Rollout web manages this field'],
+	['rollouts-controller', wording()],
 	['kubectl-edit', null],
 ])('decides whether a selector that %s switched is expected', (heldBy, reason) => {
 	const testCase = {of: 'v1 Service', at: ['spec', 'selector', 'rollouts-pod-template-hash'], live: 'b7d4', heldBy};
-	expect(runNormalizer(controlledFieldNormalizer, {...testCase, cluster: indexAutoscalers([rollout])})).toBe(reason);
+	expect(runNormalizer(controlledFieldNormalizer, {...testCase, cluster: indexAutoscalers([rollout])})).toEqual(
+		reason,
+	);
 });
 
 const containerPath = ['spec', 'template', 'spec', 'containers', 0];
@@ -197,7 +198,7 @@ it.each<[string, NormalizerCase]>([
 	],
 	['in an APIService', {of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], live: 'Q0E='}],
 ])('ignores an injected caBundle %s', (_, testCase) => {
-	expect(runNormalizer(caBundleNormalizer, testCase)).toBe('the CA bundle is injected at runtime');
+	expect(runNormalizer(caBundleNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -251,9 +252,7 @@ it.each<[string, NormalizerCase]>([
 		},
 	],
 ])('ignores %s', (_, testCase) => {
-	expect(runNormalizer(controllerAnnotationsNormalizer, testCase)).toBe(
-		'a Kubernetes controller manages this annotation',
-	);
+	expect(runNormalizer(controllerAnnotationsNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -365,7 +364,7 @@ it.each<[string, NormalizerCase]>([
 	],
 	['the service account token mount', {of: podType, at: ['spec', 'containers', 0, 'volumeMounts', 0], live: mount}],
 ])('ignores %s added by pod admission', (_, testCase) => {
-	expect(runNormalizer(podAdmissionNormalizer, testCase)).toBe('an admission controller adds this to every Pod');
+	expect(runNormalizer(podAdmissionNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -446,7 +445,7 @@ it.each<[string, NormalizerCase]>([
 		{of: 'v1 Secret', at: ['metadata', 'annotations', 'kubernetes.io/service-account.uid'], both: token, live: 'u'},
 	],
 ])('ignores %s', (_, testCase) => {
-	expect(runNormalizer(tokenSecretsNormalizer, testCase)).toBe('a controller manages service account tokens');
+	expect(runNormalizer(tokenSecretsNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([

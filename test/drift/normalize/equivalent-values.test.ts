@@ -7,6 +7,7 @@ import {
 	quantityNormalizer,
 	stringDataNormalizer,
 } from '../../../source/drift/normalize/equivalent-values.ts';
+import {wording} from '../../support/wording.ts';
 import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 it.each<[string, NormalizerCase]>([
@@ -21,7 +22,7 @@ it.each<[string, NormalizerCase]>([
 		{of: 'apiregistration.k8s.io/v1 APIService', at: ['spec', 'caBundle'], stored: 'dGV4\ndA==', live: 'dGV4dA=='},
 	],
 ])('ignores base64 line breaks in %s', (_, testCase) => {
-	expect(runNormalizer(base64Normalizer, testCase)).toBe('the base64 values differ only in line breaks');
+	expect(runNormalizer(base64Normalizer, testCase)).toEqual(wording('base64'));
 });
 
 it.each<[string, NormalizerCase]>([
@@ -74,18 +75,16 @@ it.each<[string, NormalizerCase]>([
 		{of: 'example.com/v1 Widget', at: ['metadata', 'annotations'], stored: {}},
 	],
 ])('treats %s as an omitted field', (_, testCase) => {
-	expect(runNormalizer(emptyValueNormalizer, testCase)).toMatch(
-		/^the API server treats .* the same as an omitted field$/v,
-	);
+	expect(runNormalizer(emptyValueNormalizer, testCase)).toEqual(wording());
 });
 
 it('treats null in a string map as an empty string', () => {
-	expect(runNormalizer(emptyValueNormalizer, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''})).toBe(
-		'the API server stores null as an empty string in this field',
-	);
-	expect(runNormalizer(emptyValueNormalizer, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''})).toBe(
-		'the API server stores null as an empty string in this field',
-	);
+	expect(
+		runNormalizer(emptyValueNormalizer, {of: 'v1 ConfigMap', at: ['data', 'a'], stored: null, live: ''}),
+	).toMatchInlineSnapshot(`"the API server stores null as an empty string in this field"`);
+	expect(
+		runNormalizer(emptyValueNormalizer, {of: 'v1 Secret', at: ['data', 'a'], stored: null, live: ''}),
+	).toMatchInlineSnapshot(`"the API server stores null as an empty string in this field"`);
 });
 
 it.each<[string, NormalizerCase]>([
@@ -145,7 +144,7 @@ it.each<[string, NormalizerCase]>([
 		},
 	],
 ])('ignores quotes around a number in %s', (_, testCase) => {
-	expect(runNormalizer(intOrStringNormalizer, testCase)).toMatch(/with or without quotes/v);
+	expect(runNormalizer(intOrStringNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -191,7 +190,7 @@ it.each<[string, NormalizerCase]>([
 		{of: 'v1 Service', at: ['spec', 'ports', 0, 'protocol'], stored: '', live: 'TCP'},
 	],
 ])('ignores the default TCP protocol in %s', (_, testCase) => {
-	expect(runNormalizer(protocolNormalizer, testCase)).toBe('the port protocol defaults to TCP');
+	expect(runNormalizer(protocolNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -289,12 +288,12 @@ it.each<[string, NormalizerCase]>([
 });
 
 it('includes both forms of a quantity in the reason', () => {
-	expect(runNormalizer(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: 0.1, live: '100m'})).toBe(
-		'0.1 and 100m are the same quantity',
-	);
+	expect(
+		runNormalizer(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: 0.1, live: '100m'}),
+	).toMatchInlineSnapshot(`"0.1 and 100m are the same quantity"`);
 	expect(
 		runNormalizer(quantityNormalizer, {of: 'apps/v1 Deployment', at: limit, stored: '100.5m', live: '101m'}),
-	).toBe('the API server rounds 100.5m up to 101m (precision is limited to 1m)');
+	).toMatchInlineSnapshot(`"the API server rounds 100.5m up to 101m (precision is limited to 1m)"`);
 });
 
 const of = 'v1 Secret';
@@ -311,9 +310,7 @@ it.each<[string, NormalizerCase]>([
 	['an overridden data key', {of, at: ['data', 'a'], ...convertedSecret, stored: 'bG9zZXM=', live: 'dGV4dA=='}],
 	['an empty map', {of, at: ['stringData'], stored: {}}],
 ])('ignores the conversion of stringData to data for %s', (_, testCase) => {
-	expect(runNormalizer(stringDataNormalizer, testCase)).toBe(
-		'the API server stores stringData as base64-encoded data',
-	);
+	expect(runNormalizer(stringDataNormalizer, testCase)).toEqual(wording('stringData', 'base64-encoded'));
 });
 
 it.each<[string, NormalizerCase]>([

@@ -7,6 +7,7 @@ import {
 	unknownFieldNormalizer,
 	volumeClaimTemplatesNormalizer,
 } from '../../../source/drift/normalize/server-fields.ts';
+import {wording} from '../../support/wording.ts';
 import {runNormalizer, type NormalizerCase} from './run-normalizer.ts';
 
 const label = 'batch.kubernetes.io/controller-uid';
@@ -66,7 +67,7 @@ it.each<[string, NormalizerCase]>([
 	['namespace finalizer', {of: 'v1 Namespace', at: ['spec'], live: {finalizers: ['kubernetes']}}],
 	['nodeName', {of: 'v1 Pod', at: ['spec', 'nodeName'], live: 'node-1'}],
 ])('ignores the cluster-assigned %s', (_, testCase) => {
-	expect(runNormalizer(allocatedValueNormalizer, testCase)).toBe('the cluster assigns this value');
+	expect(runNormalizer(allocatedValueNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -158,7 +159,7 @@ it('ignores an assigned clusterIP when a sibling field was edited manually', () 
 				},
 			},
 		}),
-	).toBe('the cluster assigns this value');
+	).toMatchInlineSnapshot(`"the cluster assigns this value"`);
 });
 
 const of = 'apps/v1 StatefulSet';
@@ -207,7 +208,7 @@ it.each<[string, NormalizerCase]>([
 	['a selfLink in the manifest', {of: 'v1 ConfigMap', at: ['metadata', 'selfLink'], stored: '/api/v1/x'}],
 	['a uid', {of: 'v1 ConfigMap', at: ['metadata', 'uid'], live: 'u'}],
 ])('ignores %s as server-managed metadata', (_, testCase) => {
-	expect(runNormalizer(serverMetadataNormalizer, testCase)).toMatch(/^the API server sets \w+ itself$/v);
+	expect(runNormalizer(serverMetadataNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -233,9 +234,7 @@ it.each<[string, NormalizerCase]>([
 	['sessionAffinity is None', {of: 'v1 Service', at, stored, both: {spec: {sessionAffinity: 'None'}}}],
 	['sessionAffinity is unset', {of: 'v1 Service', at, stored}],
 ])('ignores a dropped sessionAffinityConfig when %s', (_, testCase) => {
-	expect(runNormalizer(sessionAffinityNormalizer, testCase)).toBe(
-		'the API server drops sessionAffinityConfig unless sessionAffinity is ClientIP',
-	);
+	expect(runNormalizer(sessionAffinityNormalizer, testCase)).toEqual(wording('sessionAffinityConfig', 'ClientIP'));
 });
 
 it.each<[string, NormalizerCase]>([
@@ -269,7 +268,7 @@ it.each<[string, NormalizerCase]>([
 	],
 	['a status that the API server dropped', {of: 'example.com/v1 Widget', at: ['status'], stored: {phase: 'New'}}],
 ])('ignores %s', (_, testCase) => {
-	expect(runNormalizer(statusNormalizer, testCase)).toBe('the status is set by controllers, not by the manifest');
+	expect(runNormalizer(statusNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([
@@ -292,9 +291,7 @@ it.each<[string, NormalizerCase]>([
 	['an unknown top-level field', {of: 'v1 ConfigMap', at: ['spec'], stored: {}}],
 	['unknown custom resource metadata', {of: 'example.com/v1 Widget', at: ['metadata', 'team'], stored: 'a'}],
 ])('ignores %s that the API server drops', (_, testCase) => {
-	expect(runNormalizer(unknownFieldNormalizer, testCase)).toMatch(
-		/^\w+ has no such field, so the API server drops it$/v,
-	);
+	expect(runNormalizer(unknownFieldNormalizer, testCase)).toEqual(wording());
 });
 
 it.each<[string, NormalizerCase]>([

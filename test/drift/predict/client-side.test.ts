@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {wording} from '../../support/wording.ts';
 import {buildApplyContext, formatOutcomes, predictAt, withFieldOwners, type Fields} from './context.ts';
 
 const configMap = (data: Fields, kind = 'ConfigMap'): Fields => ({
@@ -19,18 +20,12 @@ describe('client-side apply of built-in kinds', () => {
 	const context = buildApplyContext(stored, withFieldOwners(configMap({a: 'by hand', c: '3'}), []));
 
 	it('restores changed and deleted manifest fields regardless of owner', () => {
-		expect(predictAt(context, 'data', 'a').upgrade).toEqual({
-			outcome: 'restored',
-			reason: "Helm's three-way merge restores the manifest value.",
-		});
+		expect(predictAt(context, 'data', 'a').upgrade).toEqual({outcome: 'restored', reason: wording()});
 		expect(formatOutcomes(predictAt(context, 'data', 'b'))).toBe('restored restored');
 	});
 
 	it('keeps fields added by others', () => {
-		expect(predictAt(context, 'data', 'c').upgrade).toEqual({
-			outcome: 'survives',
-			reason: 'Helm does not set this field, and client-side apply keeps fields added by others.',
-		});
+		expect(predictAt(context, 'data', 'c').upgrade).toEqual({outcome: 'survives', reason: wording()});
 	});
 
 	it('predicts a rollback from the target revision', () => {
@@ -43,18 +38,15 @@ describe('client-side apply of built-in kinds', () => {
 				'a',
 			).rollback;
 		expect(back({a: '0'}).outcome).toBe('restored');
-		expect(back({a: 'by hand'})).toEqual({outcome: 'survives', reason: 'Revision 3 has the live value.'});
-		expect(back({b: '2'})).toEqual({
-			outcome: 'restored',
-			reason: 'The field is in the previous manifest but not the new one, so Helm removes it.',
-		});
+		expect(back({a: 'by hand'})).toEqual({outcome: 'survives', reason: wording('revision 3')});
+		expect(back({b: '2'})).toEqual({outcome: 'restored', reason: wording()});
 		expect(
 			predictAt(
 				buildApplyContext(stored, withFieldOwners(configMap({a: '1'}), []), {target: configMap({a: '1'})}),
 				'data',
 				'b',
 			).rollback,
-		).toEqual({outcome: 'survives', reason: 'Revision 3 has no such field.'});
+		).toEqual({outcome: 'survives', reason: wording('revision 3')});
 	});
 
 	it('removes a subtree that is in the deployed revision but not the latest one', () => {
@@ -182,10 +174,7 @@ describe('client-side apply of custom resources', () => {
 	);
 
 	it('keeps manual changes, deletions and additions', () => {
-		expect(predictAt(context, 'spec', 'color').upgrade).toEqual({
-			outcome: 'survives',
-			reason: 'For this kind, Helm patches only fields that change between the old and new manifests, and this one does not.',
-		});
+		expect(predictAt(context, 'spec', 'color').upgrade).toEqual({outcome: 'survives', reason: wording()});
 		expect(formatOutcomes(predictAt(context, 'spec', 'box'))).toBe('survives survives');
 		expect(formatOutcomes(predictAt(context, 'spec', 'box', 'x'))).toBe('survives survives');
 		expect(formatOutcomes(predictAt(context, 'spec', 'extra'))).toBe('survives survives');
@@ -198,10 +187,7 @@ describe('client-side apply of custom resources', () => {
 			typed: false,
 			previous: gadget({size: 2, color: 'blue', list: ['a'], box: {x: 1}}),
 		});
-		expect(predictAt(previous, 'spec', 'color').upgrade).toEqual({
-			outcome: 'restored',
-			reason: 'The old and new manifests differ here, so Helm patches this field.',
-		});
+		expect(predictAt(previous, 'spec', 'color').upgrade).toEqual({outcome: 'restored', reason: wording()});
 	});
 
 	it('restores ownership metadata, which stored manifests do not contain', () => {

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {isInHelmScheme, predictApplyMethods} from '../../../source/drift/predict/apply-method.ts';
+import {wording} from '../../support/wording.ts';
 import {buildApplyContext, formatOutcomes, predictAt, withFieldOwners, type Fields} from './context.ts';
 
 const configMap = (data: Fields, metadata: Fields = {}): Fields => ({
@@ -17,23 +18,17 @@ const kubectlOwner = [['kubectl-create', 'Update', {'f:data': {'f:a': {}}}]] as 
 describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
 	it('recreates a missing resource that is in the manifest', () => {
 		const missing = buildApplyContext(configMap({a: '1'}), null, {method});
-		expect(predictAt(missing).upgrade).toEqual({
-			outcome: 'restored',
-			reason: 'The resource is missing, so Helm creates it.',
-		});
+		expect(predictAt(missing).upgrade).toEqual({outcome: 'restored', reason: wording()});
 		expect(formatOutcomes(predictAt(missing))).toBe('restored restored');
 		expect(predictAt(buildApplyContext(configMap({a: '1'}), null, {method, target: null})).rollback).toEqual({
 			outcome: 'survives',
-			reason: 'Revision 3 has no such resource.',
+			reason: wording('revision 3'),
 		});
 	});
 
 	it('keeps a resource that is in neither manifest', () => {
 		const orphaned = buildApplyContext(null, withFieldOwners(configMap({a: '1'}), kubectlOwner), {method});
-		expect(predictAt(orphaned).upgrade).toEqual({
-			outcome: 'survives',
-			reason: 'The resource is in neither the old nor the new manifest, so Helm leaves it alone.',
-		});
+		expect(predictAt(orphaned).upgrade).toEqual({outcome: 'survives', reason: wording()});
 		expect(formatOutcomes(predictAt(orphaned))).toBe('survives survives');
 	});
 
@@ -44,14 +39,8 @@ describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
 		});
 		expect(predictAt(orphaned).rollback).toEqual(
 			method === 'csa'
-				? {
-						outcome: 'restored',
-						reason: 'Revision 3 includes the resource, so it becomes part of the release again.',
-					}
-				: {
-						outcome: 'fails',
-						reason: 'Server-side apply fails for the whole resource with a conflict: data.a is owned by kubectl create (kubectl-create).',
-					},
+				? {outcome: 'restored', reason: wording('revision 3')}
+				: {outcome: 'fails', reason: wording('data.a')},
 		);
 	});
 
@@ -69,10 +58,7 @@ describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
 				'data',
 				'a',
 			).rollback;
-		expect(predictRollback(null)).toEqual({
-			outcome: 'restored',
-			reason: 'Revision 3 has no such resource, so Helm deletes it after applying the others.',
-		});
+		expect(predictRollback(null)).toEqual({outcome: 'restored', reason: wording('revision 3')});
 		expect(predictRollback('keep').outcome).toBe('survives');
 		expect(predictRollback(' keep').outcome).toBe('restored');
 	});
@@ -86,10 +72,7 @@ describe.each(['csa', 'ssa'] as const)('apply method %s', method => {
 			]),
 			{method, previous: null},
 		);
-		expect(predictAt(foreign, 'data', 'a').upgrade).toEqual({
-			outcome: 'fails',
-			reason: "The resource is not in the deployed revision and lacks this release's ownership metadata, so Helm rejects the upgrade before it starts.",
-		});
+		expect(predictAt(foreign, 'data', 'a').upgrade).toEqual({outcome: 'fails', reason: wording()});
 		expect(predictAt(foreign, 'data', 'a').rollback.outcome).toBe('restored');
 		const listed = buildApplyContext(
 			stored,

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
+import {wording} from '../../support/wording.ts';
 import {buildApplyContext, formatOutcomes, predictAt, withFieldOwners, type Fields} from './context.ts';
 
 const object = (kind: string, spec: Fields): Fields => ({apiVersion: 'v1', kind, spec});
@@ -65,7 +66,7 @@ describe('predicted API server rejections', () => {
 		const variable = [...container, 'env', {keys: [['name', 'A']] as const}] as const;
 		expect(predictBothMethods(env({value: 'x'}), env({valueFrom: {fieldRef: {}}}), ...variable, 'value')).toEqual({
 			outcomes: 'fails fails',
-			reason: 'Helm would set value and keep the live valueFrom in spec.template.spec.containers[name=web].env[name=A], but they are mutually exclusive.',
+			reason: wording('valueFrom', 'spec.template.spec.containers[name=web].env[name=A]'),
 		});
 		expect(
 			predictBothMethods(
@@ -167,10 +168,7 @@ describe('predicted API server rejections', () => {
 				resources({memory: '100Mi'}, {memory: '128Mi'}),
 				...limit,
 			),
-		).toEqual({
-			outcomes: 'fails fails',
-			reason: 'spec.template.spec.containers[name=web] would request more memory than its limit, which the API server rejects.',
-		});
+		).toEqual({outcomes: 'fails fails', reason: wording('spec.template.spec.containers[name=web]')});
 		expect(
 			predictBothMethods(
 				resources({}, {memory: '64Mi'}),
@@ -215,20 +213,14 @@ describe('predicted API server rejections', () => {
 			'rollingUpdate',
 			'maxUnavailable',
 		);
-		expect(stalled).toEqual({
-			outcomes: 'fails fails',
-			reason: 'maxSurge and maxUnavailable would both be zero, which the API server rejects.',
-		});
+		expect(stalled).toEqual({outcomes: 'fails fails', reason: wording('maxSurge', 'maxUnavailable')});
 	});
 
 	it('rejects minReplicas above maxReplicas', () => {
 		const hpa = (spec: Fields): Fields => object('HorizontalPodAutoscaler', spec);
 		expect(
 			predictBothMethods(hpa({maxReplicas: 3}), hpa({minReplicas: 4, maxReplicas: 9}), 'spec', 'maxReplicas'),
-		).toEqual({
-			outcomes: 'fails fails',
-			reason: 'minReplicas (4) would exceed maxReplicas (3), which the API server rejects.',
-		});
+		).toEqual({outcomes: 'fails fails', reason: wording('minReplicas', 'maxReplicas')});
 		expect(
 			predictBothMethods(hpa({maxReplicas: 5}), hpa({minReplicas: 4, maxReplicas: 9}), 'spec', 'maxReplicas')
 				.outcomes,

@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {wording} from '../../support/wording.ts';
 import {
 	buildApplyContext,
 	formatOutcomes,
@@ -35,13 +36,10 @@ describe('server-side apply', () => {
 		);
 		expect(predictAt(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'fails',
-			reason: 'Owned by kubectl edit (kubectl-edit), so server-side apply fails with a conflict.',
+			reason: wording(),
 			ownership: expect.objectContaining({manager: 'kubectl-edit'}) as unknown,
 		});
-		expect(predictAt(context, 'data', 'c').upgrade).toEqual({
-			outcome: 'fails',
-			reason: 'Server-side apply fails for the whole resource with a conflict: data.a is owned by kubectl edit (kubectl-edit).',
-		});
+		expect(predictAt(context, 'data', 'c').upgrade).toEqual({outcome: 'fails', reason: wording('data.a')});
 		expect(formatOutcomes(predictAt(context, 'data', 'a'))).toBe('fails fails');
 	});
 
@@ -51,10 +49,7 @@ describe('server-side apply', () => {
 			withFieldOwners(configMap({a: '1'}), [ownsDataKeys('helm', 'Apply', 'a')]),
 			server,
 		);
-		expect(predictAt(context, 'data', 'b').upgrade).toEqual({
-			outcome: 'restored',
-			reason: 'No other field manager owns this field, so Helm applies its value.',
-		});
+		expect(predictAt(context, 'data', 'b').upgrade).toEqual({outcome: 'restored', reason: wording()});
 	});
 
 	it('reports conflicts with subresource, unknown and unnamed managers', () => {
@@ -74,11 +69,13 @@ describe('server-side apply', () => {
 				'spec',
 				'replicas',
 			).upgrade.reason;
-		expect(reason('kube-controller-manager', 'scale')).toBe(
-			'Owned by a HorizontalPodAutoscaler (kube-controller-manager), so server-side apply fails with a conflict.',
+		expect(reason('kube-controller-manager', 'scale')).toMatchInlineSnapshot(
+			`"Owned by a HorizontalPodAutoscaler (kube-controller-manager), so server-side apply fails with a conflict."`,
 		);
-		expect(reason('ops')).toBe('Owned by ops, so server-side apply fails with a conflict.');
-		expect(reason('')).toBe('Owned by an unnamed field manager, so server-side apply fails with a conflict.');
+		expect(reason('ops')).toMatchInlineSnapshot(`"Owned by ops, so server-side apply fails with a conflict."`);
+		expect(reason('')).toMatchInlineSnapshot(
+			`"Owned by an unnamed field manager, so server-side apply fails with a conflict."`,
+		);
 	});
 
 	it('takes ownership with --force-conflicts', () => {
@@ -92,11 +89,11 @@ describe('server-side apply', () => {
 		);
 		expect(predictAt(context, 'data', 'a').upgrade).toEqual({
 			outcome: 'restored',
-			reason: 'With --force-conflicts, Helm takes ownership of the field from kubectl edit (kubectl-edit).',
+			reason: wording('--force-conflicts'),
 		});
 		expect(predictAt(context, 'data', 'c').upgrade).toEqual({
 			outcome: 'survives',
-			reason: 'Owned by kubectl edit (kubectl-edit), and Helm does not set it.',
+			reason: wording(),
 			ownership: expect.objectContaining({manager: 'kubectl-edit'}) as unknown,
 		});
 	});
@@ -209,7 +206,7 @@ describe('server-side apply', () => {
 				'selector',
 				'zone',
 			).upgrade,
-		).toEqual({outcome: 'restored', reason: 'Helm replaces the entire parent value, which removes this field.'});
+		).toEqual({outcome: 'restored', reason: wording()});
 		const list = (items: readonly string[]): Fields => ({
 			apiVersion: 'example.test/v1',
 			kind: 'Gadget',
@@ -270,10 +267,7 @@ describe('server-side apply', () => {
 			withFieldOwners(extra, [ownsDataKeys('helm', 'Apply', 'a', 'b', 'c')]),
 			server,
 		);
-		expect(predictAt(one, 'data', 'c').upgrade).toEqual({
-			outcome: 'restored',
-			reason: 'Helm owns this field and it is no longer in the manifest, so Helm removes it.',
-		});
+		expect(predictAt(one, 'data', 'c').upgrade).toEqual({outcome: 'restored', reason: wording()});
 		expect(
 			formatOutcomes(
 				predictAt(
@@ -296,7 +290,7 @@ describe('server-side apply', () => {
 				'data',
 				'c',
 			).upgrade,
-		).toEqual({outcome: 'survives', reason: 'Helm neither owns nor sets this field.'});
+		).toEqual({outcome: 'survives', reason: wording()});
 	});
 
 	it("treats Helm's client-side fields as its own only after migrating them", () => {
@@ -335,7 +329,7 @@ describe('server-side apply', () => {
 		const withoutManagedFields = buildApplyContext(stored, configMap({a: '9', c: '3'}), server);
 		expect(predictAt(withoutManagedFields, 'data', 'a').upgrade).toEqual({
 			outcome: 'unknown',
-			reason: 'The live resource has no managedFields, so the owner of this field is unknown.',
+			reason: wording('managedFields'),
 		});
 		const forced = buildApplyContext(stored, configMap({a: '9', c: '3'}), {...server, forced: true});
 		expect(formatOutcomes(predictAt(forced, 'data', 'a'))).toBe('restored restored');
@@ -350,10 +344,7 @@ describe('unknown apply method', () => {
 
 	it('predicts an outcome only when both methods agree', () => {
 		const conflicting = buildApplyContext(stored, live, {method: null});
-		expect(predictAt(conflicting, 'data', 'a').upgrade).toEqual({
-			outcome: 'unknown',
-			reason: 'No Helm binary was found, and the result depends on the version. Helm 4: fails. Helm 3: restored.',
-		});
+		expect(predictAt(conflicting, 'data', 'a').upgrade).toEqual({outcome: 'unknown', reason: wording()});
 		const conflictFree = buildApplyContext(
 			stored,
 			withFieldOwners(configMap({a: '1', c: '3'}), [
@@ -368,10 +359,6 @@ describe('unknown apply method', () => {
 
 	it('returns unknown for a rollback without a target revision', () => {
 		const {rollback} = predictAt({...buildApplyContext(stored, live), rollback: null}, 'data', 'a');
-		expect(rollback).toEqual({
-			outcome: 'unknown',
-			reason: 'There is no revision to roll back to.',
-			lacksTarget: true,
-		});
+		expect(rollback).toEqual({outcome: 'unknown', reason: wording(), lacksTarget: true});
 	});
 });

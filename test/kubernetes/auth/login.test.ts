@@ -14,6 +14,7 @@ import {startApiServer, type ApiServer} from '../../support/contracts/api-server
 import type {ApiServerOptions} from '../../support/contracts/api-types.ts';
 import {issueCertificate, type TestCertificate} from '../http/certificates.ts';
 import {startHttpProxy, startSocksProxy} from '../http/proxies.ts';
+import {wording} from '../../support/wording.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -98,9 +99,7 @@ describe('TLS', () => {
 				),
 			);
 		expect(await listAs('192.0.2.1')).toMatchObject({ok: true});
-		expect(await listAs('192.0.2.2')).toMatchObject({
-			problem: {message: expect.stringContaining('does not match the host name') as string},
-		});
+		expect(await listAs('192.0.2.2')).toMatchObject({problem: {message: wording()}});
 	});
 
 	it.each([

@@ -9,6 +9,7 @@ import {startApiServer, type ApiServer} from '../../support/contracts/api-server
 import type {ApiServerOptions} from '../../support/contracts/api-types.ts';
 import {temporaryFolder} from '../auth/temporary-folder.ts';
 import {connectToServer} from '../connect.ts';
+import {wording} from '../../support/wording.ts';
 
 const neverAborted = new AbortController().signal;
 let cleanups: Array<() => Promise<void> | void> = [];
@@ -289,10 +290,7 @@ describe('network errors', () => {
 		await server.close();
 		expect(await get(openConnection(server.url))).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'unreachable',
-				message: `Cannot reach the cluster at ${server.url}: the connection was refused.`,
-			},
+			problem: {code: 'unreachable', message: wording()},
 		});
 	});
 
@@ -307,7 +305,7 @@ describe('network errors', () => {
 		const url = await startTcpServer(() => undefined);
 		expect(await get(openConnection(url, {options: {requestTimeout: 40}}))).toMatchObject({
 			ok: false,
-			problem: {code: 'timed-out', message: `The cluster at ${url} did not respond for 0.04 s.`},
+			problem: {code: 'timed-out', message: wording('0.04')},
 		});
 	});
 
@@ -346,7 +344,7 @@ describe('network errors', () => {
 		});
 		expect(await get(openConnection(url), '/api', stop.signal)).toMatchObject({
 			ok: false,
-			problem: {code: 'interrupted', message: 'The request was interrupted.'},
+			problem: {code: 'interrupted', message: wording()},
 		});
 	});
 
@@ -358,10 +356,7 @@ describe('network errors', () => {
 		});
 		expect(await get(openConnection(resettingUrl))).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'unreachable',
-				message: `Cannot reach the cluster at ${resettingUrl}: the connection was reset.`,
-			},
+			problem: {code: 'unreachable', message: wording()},
 		});
 		const other = await startTcpServer(socket => {
 			socket.end('SSH-2.0-OpenSSH_9.2\r\n');
@@ -420,35 +415,20 @@ describe('invalid credentials', () => {
 	});
 
 	it.each([
-		[
-			'a missing CA file',
-			{caFile: '/missing/ca.crt'},
-			{},
-			'Cannot read /missing/ca.crt, referenced by the kubeconfig: it does not exist.',
-		],
+		['a missing CA file', {caFile: '/missing/ca.crt'}, {}, wording('/missing/ca.crt')],
 		[
 			'a missing certificate',
 			{},
 			{certFile: '/missing/u.crt', keyFile: '/missing/u.key'},
-			'Cannot read /missing/u.crt, referenced by the kubeconfig: it does not exist.',
+			wording('/missing/u.crt'),
 		],
-		[
-			'a missing token file',
-			{},
-			{tokenFile: '/missing/token'},
-			'Cannot read the token file /missing/token: it does not exist.',
-		],
-		[
-			'a malformed certificate',
-			{},
-			{certData: 'bm9uZQ==', keyData: 'bm9uZQ=='},
-			/The credentials for https:\/\/127\.0\.0\.1:\d+ cannot be used: a certificate or key cannot be read/v,
-		],
-		['a token with a line break', {}, {token: 'a\nb'}, /the token contains an invalid character/v],
+		['a missing token file', {}, {tokenFile: '/missing/token'}, wording('/missing/token')],
+		['a malformed certificate', {}, {certData: 'bm9uZQ==', keyData: 'bm9uZQ=='}, wording()],
+		['a token with a line break', {}, {token: 'a\nb'}, wording()],
 	])('reports a kubeconfig error for %s', async (_name, cluster, user, message) => {
 		const response = await get(openConnection(url, {cluster, user}));
 		expect(response).toMatchObject({ok: false, problem: {code: 'kubeconfig-invalid'}});
-		expect(response.ok ? '' : response.problem.message).toMatch(message);
+		expect(response.ok ? '' : response.problem.message).toEqual(message);
 	});
 
 	it('rejects the removed gcp auth-provider before connecting', () => {

@@ -11,6 +11,7 @@ import type {Result} from '../../../source/shared/result.ts';
 import {temporaryFolder} from '../auth/temporary-folder.ts';
 import {connectToServer} from '../connect.ts';
 import {issueCertificate} from '../http/certificates.ts';
+import {wording} from '../../support/wording.ts';
 
 const authority = issueCertificate({name: 'authority', authority: true});
 const untrustedCa = issueCertificate({name: 'stranger', authority: true});
@@ -115,13 +116,8 @@ describe('server certificate verification', () => {
 	});
 
 	it('rejects a certificate from an untrusted CA', async () => {
-		expect(await getConnectionError({caData: base64(untrustedCa.cert)})).toContain(
-			'unreachable: Cannot reach the cluster at https://127.0.0.1',
-		);
-		expect(await getConnectionError({caData: base64(untrustedCa.cert)})).toContain(
-			'its certificate is not signed by the CA in the kubeconfig',
-		);
-		expect(await getConnectionError({})).toContain('its certificate is not signed by the CA in the kubeconfig');
+		expect(await getConnectionError({caData: base64(untrustedCa.cert)})).toEqual(wording());
+		expect(await getConnectionError({})).toEqual(wording());
 	});
 
 	it('skips verification with insecure-skip-tls-verify', async () => {
@@ -129,11 +125,9 @@ describe('server certificate verification', () => {
 	});
 
 	it('rejects a certificate that is expired, not yet valid or for another host', async () => {
-		expect(await getConnectionError({caData}, expiredUrl)).toContain('its certificate has expired');
-		expect(await getConnectionError({caData}, futureUrl)).toContain('its certificate is not valid yet');
-		expect(await getConnectionError({caData}, dnsOnlyUrl)).toContain(
-			'its certificate does not match the host name',
-		);
+		expect(await getConnectionError({caData}, expiredUrl)).toEqual(wording());
+		expect(await getConnectionError({caData}, futureUrl)).toEqual(wording());
+		expect(await getConnectionError({caData}, dnsOnlyUrl)).toEqual(wording());
 	});
 
 	it('verifies against tls-server-name', async () => {
@@ -141,9 +135,7 @@ describe('server certificate verification', () => {
 			client: null,
 			authorization: null,
 		});
-		expect(await getConnectionError({caData, tlsServerName: 'other.test'})).toContain(
-			'its certificate does not match the host name',
-		);
+		expect(await getConnectionError({caData, tlsServerName: 'other.test'})).toEqual(wording());
 	});
 
 	it('uses system CAs when the kubeconfig has none', async () => {

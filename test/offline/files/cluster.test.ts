@@ -6,6 +6,7 @@ import type {Cluster} from '../../../source/kubernetes/types.ts';
 import {openDirectory} from '../../../source/offline/files/open.ts';
 import {readInput} from '../../../source/shared/read-input.ts';
 import {buildRevisionRecord} from '../memory/recorded.ts';
+import {wording} from '../../support/wording.ts';
 
 const neverAborted = new AbortController().signal;
 let folder: string;
@@ -143,10 +144,7 @@ describe('limits of a file dump', () => {
 		const cluster = await open();
 		expect(await cluster.dryRunApply({object: {}, force: false, manager: 'helm'}, neverAborted)).toMatchObject({
 			ok: false,
-			problem: {
-				code: 'usage',
-				message: `${folder} was read from files, so a server-side dry run is not possible.`,
-			},
+			problem: {code: 'usage', message: wording(folder)},
 		});
 		expect(await cluster.discover(neverAborted)).toMatchObject({ok: false, problem: {code: 'not-found'}});
 		expect(
@@ -167,13 +165,7 @@ describe('limits of a file dump', () => {
 				},
 				neverAborted,
 			),
-		).toMatchObject({
-			ok: false,
-			problem: {
-				message: `${folder} contains no Pod resources in namespace shop, so their state is unknown.`,
-				hint: 'Add them to the dump: kubectl get pod -n shop -o yaml.',
-			},
-		});
+		).toMatchObject({ok: false, problem: {message: wording(folder), hint: wording('kubectl get pod -n')}});
 	});
 
 	it('rejects invalid selectors', async () => {

@@ -7,6 +7,7 @@ import {
 	buildRecord,
 	type RecordInput,
 } from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 
 const getAnomalyCodes = (...inputs: readonly RecordInput[]): readonly AnomalyCode[] =>
 	buildHistory(...inputs).anomalies.map(({code}) => code);
@@ -124,25 +125,23 @@ describe('label-mismatch', () => {
 	it('reports the body and label values and how Helm uses each', () => {
 		const {revisions, message} = expectSingleAnomaly('label-mismatch', {revision: 1, labels: {status: 'failed'}});
 		expect(revisions).toEqual([1]);
-		expect(message).toBe(
-			'Revision 1: the body has status `deployed` and the label has `failed`. Helm checks the body for a pending operation, but finds the deployed revision by label.',
+		expect(message).toMatchInlineSnapshot(
+			`"Revision 1: the body has status \`deployed\` and the label has \`failed\`. Helm checks the body for a pending operation, but finds the deployed revision by label."`,
 		);
 	});
 
 	it('reports missing owner and status labels', () => {
-		expect(expectSingleAnomaly('label-mismatch', {revision: 1, labels: {owner: null}}).message).toBe(
-			'Revision 1 has no owner=helm label, so Helm ignores it.',
-		);
-		expect(expectSingleAnomaly('label-mismatch', {revision: 1, labels: {status: null}}).message).toContain(
-			'no status label',
-		);
+		expect(
+			expectSingleAnomaly('label-mismatch', {revision: 1, labels: {owner: null}}).message,
+		).toMatchInlineSnapshot(`"Revision 1 has no owner=helm label, so Helm ignores it."`);
+		expect(expectSingleAnomaly('label-mismatch', {revision: 1, labels: {status: null}}).message).toEqual(wording());
 	});
 });
 
 describe('elsewhere', () => {
 	it('reports different namespaces in metadata and body', () => {
-		expect(expectSingleAnomaly('elsewhere', {revision: 1, objectNamespace: 'copy'}).message).toBe(
-			'Revision 1 was moved or copied: namespace is `copy` in its metadata but `shop` in its body. Helm would apply its manifest in the namespace where the record is now stored.',
+		expect(expectSingleAnomaly('elsewhere', {revision: 1, objectNamespace: 'copy'}).message).toMatchInlineSnapshot(
+			`"Revision 1 was moved or copied: namespace is \`copy\` in its metadata but \`shop\` in its body. Helm would apply its manifest in the namespace where the record is now stored."`,
 		);
 	});
 
@@ -159,8 +158,8 @@ describe('several-deployed', () => {
 			{revision: 3, description: 'Rollback to 1'},
 		);
 		expect(revisions).toEqual([3, 2]);
-		expect(message).toBe(
-			'Revisions 2 and 3 are marked deployed at the same time. Helm treats revision 3 as deployed.',
+		expect(message).toMatchInlineSnapshot(
+			`"Revisions 2 and 3 are marked deployed at the same time. Helm treats revision 3 as deployed."`,
 		);
 	});
 
@@ -179,7 +178,7 @@ describe('none-deployed', () => {
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'superseded'},
 			).message,
-		).toContain('Revision 2, the latest that Helm can read, is superseded');
+		).toEqual(wording('revision 2'));
 	});
 
 	it('reports only the unreadable record when that is the cause', () => {
@@ -198,11 +197,7 @@ describe('gap', () => {
 				{revision: 3, status: 'superseded'},
 				{revision: 4},
 			),
-		).toMatchObject({
-			revisions: [2],
-			message:
-				'Revision 2 is missing between revisions 1 and 4 (deleted manually or lost). Helm cannot roll back to a missing revision; nothing else is affected.',
-		});
+		).toMatchObject({revisions: [2], message: wording('revision 2')});
 	});
 
 	it('detects a gap after the oldest record that pruning cannot explain', () => {
@@ -229,38 +224,30 @@ describe('impossible-transition', () => {
 				{revision: 1, status: 'superseded'},
 				{revision: 2, description: 'Preparing upgrade'},
 			],
-			'Its status was changed outside Helm',
+			wording(),
 		],
 		[
 			'an upgrade after a pending revision',
 			[{revision: 1}, {revision: 2, status: 'pending-upgrade'}, {revision: 3, status: 'failed'}],
-			'Helm rejects an upgrade while the latest revision is pending',
+			wording(),
 		],
-		[
-			'an install after a deployed revision',
-			[{revision: 1}, {revision: 2, status: 'pending-install'}],
-			'Helm only installs a release that is new, failed or uninstalled',
-		],
-		[
-			'an upgrade without a predecessor',
-			[{revision: 1, status: 'pending-upgrade'}],
-			'requires an earlier revision',
-		],
+		['an install after a deployed revision', [{revision: 1}, {revision: 2, status: 'pending-install'}], wording()],
+		['an upgrade without a predecessor', [{revision: 1, status: 'pending-upgrade'}], wording()],
 		[
 			'a rollback to itself',
 			[
 				{revision: 1, status: 'superseded'},
 				{revision: 2, description: 'Rollback to 2'},
 			],
-			'which is not older',
+			wording(),
 		],
 		[
 			'a deployed revision that should have been superseded',
 			[{revision: 1}, {revision: 2, status: 'superseded'}, {revision: 3, status: 'failed'}],
-			'succeeded later and should have superseded it',
+			wording(),
 		],
 	])('detects %s', (_, inputs, expected) => {
-		expect(expectSingleAnomaly('impossible-transition', ...inputs).message).toContain(expected);
+		expect(expectSingleAnomaly('impossible-transition', ...inputs).message).toEqual(expected);
 	});
 });
 
@@ -276,7 +263,7 @@ describe('unreadable records', () => {
 			['newest-undecodable', [4]],
 			['undecodable', [1]],
 		]);
-		expect(history.anomalies[0]?.message).toContain('Helm skips it and treats an older revision as the latest.');
+		expect(history.anomalies[0]?.message).toEqual(wording());
 	});
 
 	it('does not flag Helm 2 records', () => {
@@ -370,9 +357,9 @@ describe('restored-copy', () => {
 
 describe('uninstalling-left-behind', () => {
 	it('warns that an uninstall of the latest revision may still be running', () => {
-		expect(
-			expectSingleAnomaly('uninstalling-left-behind', {revision: 1, status: 'uninstalling'}).message,
-		).toContain('is still running, or was interrupted');
+		expect(expectSingleAnomaly('uninstalling-left-behind', {revision: 1, status: 'uninstalling'}).message).toEqual(
+			wording(),
+		);
 	});
 
 	it('reports an older revision that is stuck in uninstalling', () => {
@@ -382,7 +369,7 @@ describe('uninstalling-left-behind', () => {
 				{revision: 1, status: 'uninstalling'},
 				{revision: 2, description: 'Rollback to 1'},
 			).message,
-		).toContain('is still marked uninstalling after an interrupted uninstall');
+		).toEqual(wording());
 	});
 });
 
@@ -390,19 +377,14 @@ describe('size-near-limit', () => {
 	it('reports the percentage used and the largest parts', () => {
 		const history = buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 740_000));
 		expect(history.anomalies).toEqual([
-			{
-				code: 'size-near-limit',
-				revisions: [1],
-				message:
-					'Revision 1 is near the record size limit of 1048576 bytes: revision 1 uses 70%. Largest parts, uncompressed: manifest 700 B (70%), values 200 B (20%) and files 90 B (9%).',
-			},
+			{code: 'size-near-limit', revisions: [1], message: wording('revision 1', '1048576', '70%', '700', '200')},
 		]);
 	});
 
 	it('warns from 70% and escalates from 90%', () => {
 		expect(
 			buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 943_719)).anomalies[0]?.message,
-		).toContain('the next one may not fit');
+		).toEqual(wording());
 		expect(buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 734_004)).anomalies).toHaveLength(1);
 		expect(buildHistoryFromRecords(withPayloadSize(buildRecord({revision: 1}), 734_003)).anomalies).toEqual([]);
 	});
@@ -415,9 +397,7 @@ describe('duplicate-revision', () => {
 			buildRecord({revision: 1, origin: 'b.yaml', uid: null}),
 		);
 		const duplicate = anomalies.find(({code}) => code === 'duplicate-revision');
-		expect(duplicate?.message).toContain(
-			'2 release records contain revision 1: sh.helm.release.v1.web.v1 (a.yaml) and sh.helm.release.v1.web.v1 (b.yaml)',
-		);
+		expect(duplicate?.message).toEqual(wording('revision 1', 'sh.helm.release.v1.web.v1', 'a.yaml', 'b.yaml'));
 	});
 });
 

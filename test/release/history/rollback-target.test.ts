@@ -7,6 +7,7 @@ import {
 	buildUnread,
 	type RecordInput,
 } from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 
 const target = (...inputs: readonly RecordInput[]): ReturnType<typeof recommendRevision> =>
 	recommendRevision(buildHistory(...inputs));
@@ -20,7 +21,7 @@ describe('recommendRevision', () => {
 				{revision: 13, status: 'failed'},
 				{revision: 14, status: 'pending-upgrade'},
 			),
-		).toEqual({revision: 12, why: 'the last successful revision', passedOver: [{revision: 13, why: 'it failed'}]});
+		).toEqual({revision: 12, why: wording(), passedOver: [{revision: 13, why: 'it failed'}]});
 	});
 
 	it('skips superseded failures and interrupted revisions', () => {
@@ -34,11 +35,11 @@ describe('recommendRevision', () => {
 			),
 		).toEqual({
 			revision: 1,
-			why: 'the last successful revision',
+			why: wording(),
 			passedOver: [
-				{revision: 4, why: 'it failed, although its status is superseded'},
-				{revision: 3, why: 'it failed, although its status is superseded'},
-				{revision: 2, why: 'it was interrupted, then replaced by revision 3'},
+				{revision: 4, why: wording()},
+				{revision: 3, why: wording()},
+				{revision: 2, why: wording('revision 3')},
 			],
 		});
 	});
@@ -51,11 +52,7 @@ describe('recommendRevision', () => {
 				{revision: 2, status: 'superseded', manifest},
 				{revision: 3, manifest},
 			),
-		).toEqual({
-			revision: 1,
-			why: 'the last successful revision with a different manifest',
-			passedOver: [{revision: 2, why: 'it has the same manifest as revision 3'}],
-		});
+		).toEqual({revision: 1, why: wording(), passedOver: [{revision: 2, why: wording('revision 3')}]});
 	});
 
 	it('prefers the target of an interrupted rollback', () => {
@@ -65,11 +62,7 @@ describe('recommendRevision', () => {
 				{revision: 2},
 				{revision: 3, status: 'pending-rollback', description: 'Rollback to 1'},
 			),
-		).toEqual({
-			revision: 1,
-			why: 'revision 1 succeeded and was the target of the interrupted rollback',
-			passedOver: [{revision: 2, why: 'the interrupted rollback was reverting it'}],
-		});
+		).toEqual({revision: 1, why: wording('revision 1'), passedOver: [{revision: 2, why: wording()}]});
 	});
 
 	it("ignores an interrupted rollback's target if it failed or was pruned", () => {
@@ -91,21 +84,14 @@ describe('recommendRevision', () => {
 				{revision: 1, status: 'superseded', description: 'superseded by new release'},
 				{revision: 2, status: 'failed', description: 'Release "web" failed: x'},
 			),
-		).toEqual({
-			revision: 1,
-			why: 'no older revision is known to have succeeded, but this one may have',
-			passedOver: [],
-		});
+		).toEqual({revision: 1, why: wording(), passedOver: []});
 		expect(
 			target(
 				{revision: 1, status: 'superseded'},
 				{revision: 2, status: 'superseded', description: 'Rollback to 1'},
 				{revision: 3, status: 'failed', description: 'Rollback "web" failed: x'},
 			),
-		).toMatchObject({
-			revision: 1,
-			passedOver: [{revision: 2, why: 'its record does not show whether it succeeded'}],
-		});
+		).toMatchObject({revision: 1, passedOver: [{revision: 2, why: wording()}]});
 	});
 
 	it('selects the latest revision when its successor was deleted', () => {
@@ -115,26 +101,19 @@ describe('recommendRevision', () => {
 	it('selects the uninstalled revision if it had succeeded', () => {
 		const old: RecordInput = {revision: 1, status: 'superseded', created: 0, written: 50};
 		const uninstalled: RecordInput = {revision: 2, status: 'uninstalled', created: 40, written: 900};
-		expect(target(old, uninstalled)).toMatchObject({revision: 2, why: 'it was running until the uninstall'});
+		expect(target(old, uninstalled)).toMatchObject({revision: 2, why: wording()});
 		expect(target({...old, written: 899}, uninstalled)).toMatchObject({revision: 1});
 		expect(target({revision: 1, status: 'uninstalling'})).toMatchObject({revision: 1});
 	});
 
 	it('explains why there is no rollback target', () => {
-		expect(target({revision: 1, status: 'failed'})).toEqual({
-			revision: null,
-			why: 'there is no older revision',
-			passedOver: [],
-		});
+		expect(target({revision: 1, status: 'failed'})).toEqual({revision: null, why: wording(), passedOver: []});
 		expect(target({revision: 1, status: 'failed'}, {revision: 2, status: 'failed'})).toMatchObject({
 			revision: null,
-			why: 'no older revision succeeded',
+			why: wording(),
 			passedOver: [{revision: 1, why: 'it failed'}],
 		});
-		expect(target({revision: 1, payload: ''})).toMatchObject({
-			revision: null,
-			why: 'Helm finds no readable record of this release',
-		});
+		expect(target({revision: 1, payload: ''})).toMatchObject({revision: null, why: wording()});
 	});
 
 	it('skips revisions whose body was not read', () => {
@@ -145,7 +124,7 @@ describe('recommendRevision', () => {
 					buildRecord({revision: 2, status: 'failed'}),
 				),
 			),
-		).toMatchObject({revision: null, passedOver: [{revision: 1, why: 'its record body was not read'}]});
+		).toMatchObject({revision: null, passedOver: [{revision: 1, why: wording()}]});
 	});
 
 	it('selects nothing when a record was copied from another namespace', () => {

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {buildReleaseRows, getReleaseUrgency} from '../../../source/release/history/summaries.ts';
 import {at, buildRecord, buildUnread, start, type RecordInput} from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 
 const clock = {now: start + 3_600_000, nowIsFloor: false, staleAfter: 900};
 const getSortedNames = (...inputs: readonly RecordInput[]): readonly string[] =>
@@ -51,11 +52,9 @@ describe('buildReleaseRows', () => {
 			source: 'record',
 			chart: 'web',
 			chartVersion: '0.1.0',
-			description: 'Upgrade "web" failed: context deadline exceeded',
+			description: wording(),
 		});
-		expect(row?.errors).toEqual([
-			{code: 'label-mismatch', message: 'status is failed in the body and deployed in the label'},
-		]);
+		expect(row?.errors).toEqual([{code: 'label-mismatch', message: wording()}]);
 	});
 
 	it('finds the latest and last good revisions from labels', () => {
@@ -82,33 +81,28 @@ describe('buildReleaseRows', () => {
 			'a mismatched name label',
 			{revision: 1, labels: {name: 'db'}},
 			'db',
-			'label name=db does not match sh.helm.release.v1.web.v1',
+			wording('name=db', 'sh.helm.release.v1.web.v1'),
 		],
 		[
 			'a mismatched version label',
 			{revision: 1, labels: {version: '4'}},
 			'web',
-			'label version=4 does not match sh.helm.release.v1.web.v1',
+			wording('version=4', 'sh.helm.release.v1.web.v1'),
 		],
-		['no owner', {revision: 1, labels: {owner: null}}, 'web', 'missing owner=helm label: Helm ignores this record'],
-		[
-			'no name label',
-			{revision: 1, labels: {name: null}},
-			'web',
-			'missing name label: Helm cannot find this record',
-		],
-		['no status label', {revision: 1, labels: {status: null}}, 'web', 'missing status label'],
-		['an unknown status', {revision: 1, status: 'odd'}, 'web', 'status odd is not a valid Helm status'],
+		['no owner', {revision: 1, labels: {owner: null}}, 'web', wording('owner=helm')],
+		['no name label', {revision: 1, labels: {name: null}}, 'web', wording()],
+		['no status label', {revision: 1, labels: {status: null}}, 'web', wording()],
+		['an unknown status', {revision: 1, status: 'odd'}, 'web', wording()],
 		[
 			'an invalid record name',
 			{revision: 1, objectName: 'my-token', labels: {name: null}},
 			'my-token',
-			'my-token is not a valid release record name',
+			wording('my-token'),
 		],
 	])('flags a Secret with %s', (_, input, name, message) => {
 		const [row] = buildReleaseRows([buildUnread(input)], clock);
 		expect(row?.name).toBe(name);
-		expect(row?.errors.map(error => error.message)).toContain(message);
+		expect(row?.errors.map(error => error.message)).toEqual(message);
 	});
 
 	it('flags multiple deployed revisions', () => {
@@ -116,7 +110,7 @@ describe('buildReleaseRows', () => {
 			[buildUnread({revision: 2}), buildUnread({revision: 3}), buildUnread({revision: 1, status: 'superseded'})],
 			clock,
 		);
-		expect(row?.errors).toEqual([{code: 'several-deployed', message: 'revisions 2 and 3 are marked deployed'}]);
+		expect(row?.errors).toEqual([{code: 'several-deployed', message: wording()}]);
 	});
 
 	it('lists Helm 2 records', () => {

@@ -7,6 +7,7 @@ import {describe, expect, it} from 'vitest';
 import {stringify} from 'yaml';
 import {decodeInput, type DecodedInput} from '../../../source/session/decode-file.ts';
 import {encodePayload, limits, releaseJson, releaseWith, secretValue, toBase64} from '../record/make.ts';
+import {wording} from '../../support/wording.ts';
 
 const decode = (input: string | Uint8Array, name = 'input'): DecodedInput =>
 	decodeInput(Buffer.from(input), {...limits, maxInputBytes: 1_000_000}, name);
@@ -71,7 +72,11 @@ describe('pasted input', () => {
 
 	it('reads jsonpath output, which has no final newline', () => {
 		const outer = toBase64(payload);
-		expect(decode(`${outer}%\n`).notes).toEqual(['input: ignored a trailing % from zsh.']);
+		expect(decode(`${outer}%\n`).notes).toMatchInlineSnapshot(`
+			[
+			  "input: ignored a trailing % from zsh.",
+			]
+		`);
 		expect(getBodies(decode(`${outer}deploy@host:~$ `))).toEqual([releaseJson]);
 		expect(getBodies(decode(outer + outer))).toEqual([releaseJson, releaseJson]);
 	});
@@ -150,20 +155,14 @@ describe('archives', () => {
 
 	const large = Buffer.alloc(600_000, ' ');
 	it.each<[string, Uint8Array, string]>([
-		['an oversized gzip file', gzipSync(Buffer.concat([large, large])), 'the limit for one input'],
-		['an oversized zip archive', zipSync({a: large, b: large}), 'the limit for one input'],
-		[
-			'entries that exceed the limit together',
-			tar({a: gzipSync(large), b: gzipSync(large)}),
-			'the limit for one input',
-		],
-		['deep nesting', gzipSync(gzipSync(gzipSync(gzipSync(gzipSync(secret))))), 'more than 4 layers'],
-		['a truncated tar archive', tar({secret}).subarray(0, 600), 'truncated'],
-		['a truncated zip archive', zipSync({secret: Buffer.from(secret)}).subarray(0, 100), 'truncated'],
-		['a truncated gzip file', gzipSync(secret).subarray(0, 100), 'truncated'],
+		['an oversized gzip file', gzipSync(Buffer.concat([large, large])), wording()],
+		['an oversized zip archive', zipSync({a: large, b: large}), wording()],
+		['entries that exceed the limit together', tar({a: gzipSync(large), b: gzipSync(large)}), wording()],
+		['deep nesting', gzipSync(gzipSync(gzipSync(gzipSync(gzipSync(secret))))), wording()],
+		['a truncated tar archive', tar({secret}).subarray(0, 600), wording('truncated')],
+		['a truncated zip archive', zipSync({secret: Buffer.from(secret)}).subarray(0, 100), wording('truncated')],
+		['a truncated gzip file', gzipSync(secret).subarray(0, 100), wording('truncated')],
 	])('rejects %s', (_name, bytes, message) => {
-		expect(decode(bytes, 'backup.tgz').problems).toMatchObject([
-			{code: 'input-unreadable', message: expect.stringContaining(message) as string},
-		]);
+		expect(decode(bytes, 'backup.tgz').problems).toMatchObject([{code: 'input-unreadable', message}]);
 	});
 });

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {createDecodeError, decodeErrorCodes} from '../../../source/release/record/decode-errors.ts';
+import {wording} from '../../support/wording.ts';
 
 describe.each(decodeErrorCodes)('decode error %s', code => {
 	it('has a well-formed message and hint', () => {
@@ -23,10 +24,10 @@ it('includes custom details in the message and hint', () => {
 		}),
 	).toEqual({
 		code: 'bad-base64',
-		message: 'The payload is not standard base64: byte 7.',
+		message: wording('base64'),
 		layer: 'outer-base64',
 		offset: 7,
 		helm: 'refuses',
-		hint: 'Quoted. Do this.',
+		hint: wording(),
 	});
 });

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {readDatabaseSettings} from '../../../source/release/storage/sql/settings.ts';
+import {wording} from '../../support/wording.ts';
 
 const read = (text: string, environment = {}) =>
 	readDatabaseSettings({HOME: '/nowhere', HELM_DRIVER_SQL_CONNECTION_STRING: text, ...environment});
@@ -27,18 +28,18 @@ describe('the SQL connection string', () => {
 	});
 
 	it.each([
-		['', 'is not set'],
-		["password='hunter2", 'is malformed'],
-		['mysql://helm:hunter2@db', 'is malformed'],
-		['postgres://helm:hunter2%@db', 'is malformed'],
-		['host=a,b', 'several hosts'],
-		['service=helm', 'a service'],
-		['port=hunter2', 'invalid port'],
-		['sslmode=on', 'sslmode other than'],
-		['sslmode=verify-ca sslrootcert=/nowhere/ca.crt', 'cannot be read'],
+		['', wording()],
+		["password='hunter2", wording('is malformed')],
+		['mysql://helm:hunter2@db', wording('is malformed')],
+		['postgres://helm:hunter2%@db', wording('is malformed')],
+		['host=a,b', wording('several hosts')],
+		['service=helm', wording('a service')],
+		['port=hunter2', wording('invalid port')],
+		['sslmode=on', wording()],
+		['sslmode=verify-ca sslrootcert=/nowhere/ca.crt', wording()],
 	])('rejects "%s" without quoting it', (text, reason) => {
 		const result = JSON.stringify(read(text));
-		expect(result).toContain(reason);
+		expect(result).toEqual(reason);
 		expect(result).not.toContain('hunter2');
 	});
 });

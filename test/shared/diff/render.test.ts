@@ -11,6 +11,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
 import type {LineDiff} from '../../../source/shared/styled-line.ts';
 import {getDisplayWidth} from '../../../source/shared/text-layout.ts';
+import {wording} from '../../support/wording.ts';
 
 const redactor = createRedactor(new Uint8Array(16));
 
@@ -112,12 +113,12 @@ describe('files', () => {
 	});
 
 	it.each([
-		['a\nb\n', 'a\nb', '    trailing newline removed'],
+		['a\nb\n', 'a\nb', wording()],
 		['a\nb\n', 'a\nb \n', '  + 2 │ "b« »"'],
 		['a\nb\n', 'a\nb\r\n', String.raw`  + 2 │ "b«\r»"`],
-		['a\n⟨#1234⟩', 'a\n⟨#1234⟩', '    only redacted values differ'],
+		['a\n⟨#1234⟩', 'a\n⟨#1234⟩', wording()],
 	])('makes an invisible change from %j to %j visible', (before, after, expected) => {
-		expect(draw([field('conf', before, after)]).at(-1)).toBe(expected);
+		expect(draw([field('conf', before, after)]).at(-1)).toEqual(expected);
 	});
 
 	it('shows every edit of a very long line', () => {

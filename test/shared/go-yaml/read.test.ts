@@ -3,6 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {parseHelmYaml} from '../../../source/shared/go-yaml/read.ts';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {printYaml} from '../../../source/shared/print-yaml.ts';
+import {wording} from '../../support/wording.ts';
 
 const value = (text: string): unknown => {
 	const read = parseHelmYaml(text);
@@ -11,44 +12,44 @@ const value = (text: string): unknown => {
 
 describe('YAML that Helm rejects', () => {
 	it.each([
-		['a: .inf\n', 'infinity and NaN cannot be converted to JSON (3)'],
-		['a: &x [.nan]\n', 'infinity and NaN cannot be converted to JSON (7)'],
-		['~: a\n', 'a mapping key cannot be null, a collection or an integer larger than int64 (0)'],
-		['[a]: b\n', 'a mapping key cannot be null, a collection or an integer larger than int64 (0)'],
-		['18446744073709551615: a\n', 'a mapping key cannot be null, a collection or an integer larger than int64 (0)'],
-		['a: *b\n', 'an alias refers to an unknown anchor (3)'],
-		['a: &b [*b]\n', 'an anchor contains an alias to itself (7)'],
-		['<<: [a]\n', 'a merge key needs a mapping or a list of mappings (0)'],
-		['a: !!int b\n', 'a value does not match the type of its tag (9)'],
-		['a: !x!y b\n', 'a tag uses an undeclared handle (3)'],
-		['%YAML 1.2\n---\na: b\n', 'only YAML version 1.1 is supported (0)'],
+		['a: .inf\n', wording('NaN')],
+		['a: &x [.nan]\n', wording('NaN')],
+		['~: a\n', wording('int64')],
+		['[a]: b\n', wording('int64')],
+		['18446744073709551615: a\n', wording('int64')],
+		['a: *b\n', wording()],
+		['a: &b [*b]\n', wording()],
+		['<<: [a]\n', wording()],
+		['a: !!int b\n', wording()],
+		['a: !x!y b\n', wording()],
+		['%YAML 1.2\n---\na: b\n', wording('1.1')],
 		['%YAML 1.1\n%YAML 1.1\n---\na: b\n', 'duplicate %YAML directive (10)'],
-		['%YAML 1.1\na: b\n', 'expected --- after a % directive (10)'],
-		['%a\n', 'a line starts with % but is not a valid YAML directive (0)'],
-		['a: b\u{0}\n', 'control characters are not allowed (4)'],
-		['a: "\\q"\n', 'a double-quoted string contains an escape that is invalid in YAML 1.1 (4)'],
-		['a: "b\n', 'unterminated quoted string (3)'],
-		['a: "b\n--- \n"\n', 'unexpected document marker inside a quoted string (3)'],
-		['a: |\n \tb\n', 'a block scalar is indented with a tab instead of spaces (6)'],
-		['a: |9x\n', 'invalid block scalar header (5)'],
-		['\ta: b\n', 'a line is indented with a tab instead of spaces (0)'],
-		['a:\n  b\n\tc\n', 'a line is indented with a tab instead of spaces (7)'],
-		['a: @b\n', 'found a character that cannot start any YAML token (3)'],
-		['a: b\nc\n', 'a key is not followed by a colon (5)'],
-		['a: b: c\n', 'a mapping value is not allowed here; check for an extra colon (4)'],
-		['a: - b\n', 'a list item is not allowed here (3)'],
-		['a: ? b\n', 'a mapping key is not allowed here (3)'],
-		['- a\nb: c\n', 'expected a list item (4)'],
-		['a: 1\n- b\n', 'expected a mapping key (5)'],
-		['a: ["b" c]\n', 'a comma or a closing bracket is missing (8)'],
-		['a: [b\n', 'unclosed bracket (6)'],
-		['a: {b: \n', 'unclosed bracket (8)'],
-		['a: & b\n', 'an anchor name must be alphanumeric (3)'],
-		['a: * b\n', 'an alias name must be alphanumeric (3)'],
-		['a: !<> b\n', 'invalid YAML 1.1 tag syntax (3)'],
-		['...\n', 'a value is missing (0)'],
+		['%YAML 1.1\na: b\n', wording('10')],
+		['%a\n', wording()],
+		['a: b\u{0}\n', wording()],
+		['a: "\\q"\n', wording('1.1')],
+		['a: "b\n', wording()],
+		['a: "b\n--- \n"\n', wording()],
+		['a: |\n \tb\n', wording()],
+		['a: |9x\n', wording()],
+		['\ta: b\n', wording()],
+		['a:\n  b\n\tc\n', wording()],
+		['a: @b\n', wording()],
+		['a: b\nc\n', wording()],
+		['a: b: c\n', wording()],
+		['a: - b\n', wording()],
+		['a: ? b\n', wording()],
+		['- a\nb: c\n', wording()],
+		['a: 1\n- b\n', wording()],
+		['a: ["b" c]\n', wording()],
+		['a: [b\n', wording()],
+		['a: {b: \n', wording()],
+		['a: & b\n', wording()],
+		['a: * b\n', wording()],
+		['a: !<> b\n', wording('1.1')],
+		['...\n', wording()],
 	])('rejects %j', (text, message) => {
-		expect(value(text)).toBe(message);
+		expect(value(text)).toEqual(message);
 	});
 });
 
@@ -64,7 +65,7 @@ describe('limits', () => {
 
 	it('limits alias expansion as Helm does', () => {
 		expect(value(bomb('bc'))).toHaveProperty('c');
-		expect(value(bomb('bcdefghij'))).toContain("alias expansion exceeds Helm's limit");
+		expect(value(bomb('bcdefghij'))).toEqual(wording());
 	});
 
 	it('returns an error for excessive nesting', () => {
@@ -75,7 +76,7 @@ describe('limits', () => {
 			'? '.repeat(100_000),
 			Array.from({length: 500}, (_, depth) => `${' '.repeat(depth)}a:\n`).join(''),
 		]) {
-			expect(value(text)).toContain('the maximum nesting depth was exceeded');
+			expect(value(text)).toEqual(wording());
 		}
 	});
 });

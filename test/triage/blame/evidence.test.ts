@@ -11,6 +11,7 @@ import {
 } from '../../support/builders/manifests.ts';
 import {at} from '../../support/builders/record.ts';
 import {condition, container, diagnose, listCodes, now, run, waiting, type Situation} from '../causes/situation.ts';
+import {wording} from '../../support/wording.ts';
 
 const crash = (owner: Manifest, message: string): readonly Manifest[] =>
 	run(owner, container({waiting: {reason: 'CrashLoopBackOff'}}, {lastState: {terminated: {exitCode: 1, message}}}));
@@ -47,7 +48,7 @@ describe('ranking changes', () => {
 				metadata: {...item.metadata, creationTimestamp: at(3001)},
 			})),
 		});
-		expect(finding?.changes).toMatchObject([{revision: 2, after: '10k', reason: 'the error mentions 10k'}]);
+		expect(finding?.changes).toMatchObject([{revision: 2, after: '10k', reason: wording('10k')}]);
 		expect(finding?.options[0]).toMatchObject({id: 'rollback', revision: 1});
 	});
 
@@ -116,7 +117,9 @@ describe('following dependencies', () => {
 		const finding = await findFirst({
 			live: [...crash(web, 'dial tcp db:8080: i/o timeout'), ...run(database), databaseService],
 		});
-		expect(finding?.title).toBe('Deployment/web fails because Service/db has no port 8080, only 80.');
+		expect(finding?.title).toMatchInlineSnapshot(
+			`"Deployment/web fails because Service/db has no port 8080, only 80."`,
+		);
 	});
 
 	it('does not pick one of several configured hosts for an error that names none', async () => {

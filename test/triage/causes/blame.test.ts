@@ -7,6 +7,7 @@ import {triageRelease} from '../../../source/triage/pipeline.ts';
 import type {Triage} from '../../../source/triage/types.ts';
 import {at, buildStored} from '../../support/builders/record.ts';
 import {createRealSession} from '../../support/builders/session-options.ts';
+import {wording} from '../../support/wording.ts';
 
 type Values = {
 	readonly tag?: string;
@@ -131,7 +132,7 @@ describe('the change behind a failure', () => {
 		expect(findings[0]).toMatchObject({
 			row: 'not-ready',
 			severity: 'critical',
-			title: 'Deployment/web is OOMKilled at its 64Mi memory limit.',
+			title: wording('Deployment/web', 'OOMKilled', '64Mi'),
 			impact: {level: 'outage'},
 			changes: [{revision: 2, valuePath: 'limit', before: '1Gi', after: '64Mi'}],
 		});
@@ -183,7 +184,7 @@ describe('the change behind a failure', () => {
 			{values: {}, since: 1001, failure: crash()},
 		);
 		expect(findings[0]?.recommended).toBe('upgrade');
-		expect(findings[0]?.options.at(-1)?.effect).toContain('also fail at revision 1');
+		expect(findings[0]?.options.at(-1)?.effect).toEqual(wording('revision 1'));
 	});
 
 	it('does not recommend a rollback that deletes a PVC', async () => {

@@ -11,6 +11,7 @@ import {valueOf} from '../../scenarios/value-of.ts';
 import {resource, toManifestText, workload, type Manifest} from '../../support/builders/manifests.ts';
 import {at, releaseJson} from '../../support/builders/record.ts';
 import {createRealSession} from '../../support/builders/session-options.ts';
+import {wording} from '../../support/wording.ts';
 
 async function diagnose(owner: Manifest, ...related: readonly Manifest[]): Promise<Finding | undefined> {
 	const release = releaseJson({revision: 1, manifest: toManifestText([{...owner, status: undefined}])});
@@ -86,9 +87,7 @@ describe('a rolling update that waits for its own old pod', () => {
 		['an old pod may already be stopped', {strategy: {rollingUpdate: {maxUnavailable: 1}}}, 80],
 	])('is not reported if %s', async (_title, spec, hostPort) => {
 		const finding = await diagnose(workload({spec}), oldPod, unschedulable(noPorts, hostPort));
-		expect(finding?.title).toBe(
-			`Deployment/web cannot be scheduled: its host port is in use on every eligible node (hostPort ${hostPort}).`,
-		);
+		expect(finding?.title).toEqual(wording('Deployment/web', 'hostPort'));
 	});
 });
 

@@ -3,6 +3,7 @@ import {describe, expect, it} from 'vitest';
 import {assessRecovery, captureSymptoms} from '../../../source/actions/recovery/evaluate.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {autoscaler, resource, service, workload, type Manifest} from '../../support/builders/manifests.ts';
+import {wording} from '../../support/wording.ts';
 import {collectFacts, condition, diagnose, listCodes, run, waiting, type Situation} from './situation.ts';
 
 const ownedBy = ({apiVersion, kind, metadata: {name}}: Manifest) => ({
@@ -70,7 +71,7 @@ describe('a Deployment without replicas', () => {
 	])('is idle under %s', async (_, controller) => {
 		const {findings, observed} = await diagnose(scaleToZero(controller));
 		expect(findings).toEqual([]);
-		expect(observed).toEqual({status: 'unknown', reason: 'Deployment/web: no replicas'});
+		expect(observed).toEqual({status: 'unknown', reason: wording('Deployment/web')});
 	});
 
 	it.each([
@@ -108,7 +109,7 @@ describe('the check after an action', () => {
 				{live: run(workload(), waiting('ImagePullBackOff'))},
 				{live: [stopped!, run(workload({name: 'other'}))[1]!]},
 			),
-		).toMatchObject({verdict: 'not-recovered', reason: 'Deployment/web has no pods after the rollback.'});
+		).toMatchObject({verdict: 'not-recovered', reason: wording('Deployment/web')});
 	});
 
 	it.each([
@@ -128,6 +129,6 @@ describe('the check after an action', () => {
 			{revisions, live: run(workload())},
 		);
 		expect(verdict).toBe('recovered');
-		expect(reason).toContain('Timed out waiting for revision 2');
+		expect(reason).toEqual(wording('revision 2'));
 	});
 });

@@ -1,6 +1,7 @@
 import {expect, it} from 'vitest';
 import {isMissingSetup} from '../../../source/triage/detect/rollouts/setup-tasks.ts';
 import {claim, resource, service, workload} from '../../support/builders/manifests.ts';
+import {wording} from '../../support/wording.ts';
 import {collectFacts, diagnose, listCodes, run, waiting} from './situation.ts';
 
 const timedOut = {status: 'failed', description: 'Upgrade "web" failed: context deadline exceeded'};
@@ -80,8 +81,8 @@ it('reports an unmounted claim only once it has made Helm time out', async () =>
 });
 
 it.each([
-	[['post-install', 'post-upgrade'], '--wait=hookOnly'],
-	[['post-install'], 'An upgrade does not run install hook Job/setup'],
+	[['post-install', 'post-upgrade'], wording('--wait=hookOnly')],
+	[['post-install'], wording('Job/setup')],
 ])('says that --wait kept a hook for %j from running while pods crash', async (events, advice) => {
 	const {findings} = await diagnose({
 		live: run(workload(), waiting('CrashLoopBackOff')),
@@ -93,8 +94,8 @@ it.each([
 			},
 		],
 	});
-	expect(JSON.stringify(findings[0]?.evidence)).toContain('post-install hook Job/setup has not run');
-	expect(JSON.stringify(findings[0]?.options)).toContain(advice);
+	expect(JSON.stringify(findings[0]?.evidence)).toEqual(wording('Job/setup'));
+	expect(JSON.stringify(findings[0]?.options)).toEqual(advice);
 });
 
 it('warns about data loss when it offers to reinstall after a failed install hook', async () => {
@@ -109,7 +110,7 @@ it('warns about data loss when it offers to reinstall after a failed install hoo
 		],
 	});
 	expect(findings[0]?.options.find(({id}) => id === 'uninstall')).toMatchObject({
-		title: 'Uninstall, then install again',
+		title: wording(),
 		risk: 'high',
 		effect: expect.stringContaining('PersistentVolumeClaim') as string,
 	});

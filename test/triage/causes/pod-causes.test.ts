@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {workload, type Manifest} from '../../support/builders/manifests.ts';
 import {at} from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 import {condition, container, diagnose, listCodes, now, run, waiting, warning, type PodInput} from './situation.ts';
 
 const web = workload();
@@ -99,7 +100,7 @@ describe('pod causes', () => {
 	it('names a wrong probe port without an event', async () => {
 		const probed = workload({container: {ports: [{containerPort: 8080}], readinessProbe: {tcpSocket: {port: 81}}}});
 		const {recommended} = await diagnose({live: run(probed, container({running: {startedAt: at(2000)}}))});
-		expect(recommended?.title).toContain('checks port 81, but the container declares 8080');
+		expect(recommended?.title).toEqual(wording('81', '8080'));
 	});
 
 	it('reports node-not-ready after its event has expired', async () => {
@@ -160,7 +161,7 @@ describe('grouping across workloads', () => {
 	it('reports a shared Secret once', async () => {
 		const {findings} = await diagnose(both(missing));
 		expect(findings).toHaveLength(1);
-		expect(findings[0]?.title).toContain('same for 1 other workload');
+		expect(findings[0]?.title).toEqual(wording());
 	});
 
 	it('reports a Secret once if one workload mounts it and another reads it into env', async () => {

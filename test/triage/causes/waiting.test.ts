@@ -4,6 +4,7 @@ import {triage} from '../../../source/triage/evaluate.ts';
 import {getWorkloads} from '../../../source/triage/facts/workloads.ts';
 import {claim, resource, workload, type Manifest} from '../../support/builders/manifests.ts';
 import {at} from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 import {collectFacts, condition, container, diagnose, listCodes, now, run, warning} from './situation.ts';
 
 describe('an unschedulable pod', () => {
@@ -24,7 +25,7 @@ describe('an unschedulable pod', () => {
 	it.each(['TriggeredScaleUp', 'Nominated'])('waits for a new node after a %s event', async reason => {
 		const {findings, recommended, observed} = await diagnose({live: [...pending(60), event(reason, 30)]});
 		expect(findings.map(({severity}) => severity)).toEqual(['info']);
-		expect(findings[0]?.title).toContain('waiting for a new node');
+		expect(findings[0]?.title).toEqual(wording());
 		expect([recommended?.id, observed.status]).toEqual(['wait', 'unknown']);
 	});
 
@@ -62,7 +63,7 @@ it.each([
 });
 
 it.each([
-	[['waiting for the queue'], ['log: waiting for the queue']],
+	[['waiting for the queue'], [wording('queue')]],
 	[[], []],
 ])('quotes the log %j of a starting pod while Helm waits for it', async (lines, quoted) => {
 	const facts = await collectFacts({
@@ -231,7 +232,11 @@ describe('a CronJob', () => {
 		});
 		expect(observed.status).toBe('failing');
 		expect(findings[0]).toMatchObject({changes: [], recommended: null});
-		expect(findings[0]?.options.map(({title}) => title)).toEqual(['Run it now with the current template']);
+		expect(findings[0]?.options.map(({title}) => title)).toMatchInlineSnapshot(`
+			[
+			  "Run it now with the current template",
+			]
+		`);
 	});
 
 	it('keeps failing until a run succeeds', async () => {

@@ -37,8 +37,8 @@ describe('compareSamples', () => {
 	it('reports no activity and the number of resources checked', () => {
 		const samples = compareSamples(sample(unchanged, pending), sample(unchanged, pending), 20);
 		expect(samples).toEqual({seconds: 20, changes: [], objects: 1});
-		expect(describeInactivity(samples)).toBe(
-			'no changes to the release records or 1 resource in 20 s, but Helm may still be waiting',
+		expect(describeInactivity(samples)).toMatchInlineSnapshot(
+			`"no changes to the release records or 1 resource in 20 s, but Helm may still be waiting"`,
 		);
 	});
 
@@ -137,11 +137,11 @@ describe('describeObservedChange', () => {
 		expect(describeObservedChange(observedChange!, start + 133_000)).toBe(
 			'helm updated Deployment.apps/shop/web, 3 s ago',
 		);
-		expect(describeObservedChange({...observedChange!, manager: null, at: null, change: 'made'}, null)).toBe(
-			'an unknown client created Deployment.apps/shop/web',
-		);
-		expect(describeObservedChange({...observedChange!, change: 'taken away'}, start)).toBe(
-			'Deployment.apps/shop/web was deleted',
+		expect(
+			describeObservedChange({...observedChange!, manager: null, at: null, change: 'made'}, null),
+		).toMatchInlineSnapshot(`"an unknown client created Deployment.apps/shop/web"`);
+		expect(describeObservedChange({...observedChange!, change: 'taken away'}, start)).toMatchInlineSnapshot(
+			`"Deployment.apps/shop/web was deleted"`,
 		);
 	});
 });

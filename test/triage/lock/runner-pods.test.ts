@@ -153,11 +153,13 @@ describe('findRunners', () => {
 
 	it('describes terminated and running pods', () => {
 		const [runner] = matchPod({...gitlab, ended: 160});
-		expect(describeRunnerPod(runner!, start + 220_000)).toBe(
-			'pod ci/runner (a GitLab runner) was running when the record was created and may have run Helm; it terminated, 1 min ago',
+		expect(describeRunnerPod(runner!, start + 220_000)).toMatchInlineSnapshot(
+			`"pod ci/runner (a GitLab runner) was running when the record was created and may have run Helm; it terminated, 1 min ago"`,
 		);
-		expect(describeRunnerPod({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000)).toBe(
-			'pod ci/runner (a GitLab runner) targets this release; it has been running for 1 min',
+		expect(
+			describeRunnerPod({...runner!, state: 'running', tie: 'release', ended: null}, start + 110_000),
+		).toMatchInlineSnapshot(
+			`"pod ci/runner (a GitLab runner) targets this release; it has been running for 1 min"`,
 		);
 	});
 });

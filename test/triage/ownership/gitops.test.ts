@@ -3,6 +3,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 import {findExternalOwners, releaseControllerKinds} from '../../../source/triage/ownership/gitops.ts';
 import {findToolByFieldManager, findToolMarkers, type ExternalOwner} from '../../../source/triage/owners.ts';
 import {buildHistory, type RecordInput} from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 
 const web = {name: 'web', namespace: 'shop'};
 
@@ -102,7 +103,11 @@ describe('findToolMarkers', () => {
 					{manager: 'helm', operation: 'Apply'},
 				],
 			}),
-		).toEqual(['argocd: written by argocd-controller']);
+		).toMatchInlineSnapshot(`
+			[
+			  "argocd: written by argocd-controller",
+			]
+		`);
 	});
 
 	it('ignores non-Fleet object sets, status updates, Helm and kubectl', () => {
@@ -148,9 +153,7 @@ describe('managing tools in release records', () => {
 		['crossplane-helm-provider', 'crossplane'],
 		['fleetagent', 'fleet'],
 	] as const)('detects the field manager %s', (manager, tool) => {
-		expect(findOwners({revision: 1, manager})).toEqual([
-			{tool, mark: `written by ${manager}`, where: 'revision 1'},
-		]);
+		expect(findOwners({revision: 1, manager})).toEqual([{tool, mark: wording(), where: 'revision 1'}]);
 	});
 
 	it.each([
@@ -159,7 +162,7 @@ describe('managing tools in release records', () => {
 		['labels', 'argocd.argoproj.io/instance', 'argocd'],
 	] as const)('detects a tool from manifest %s: %s', (kind, key, tool) => {
 		expect(findOwners({revision: 1, manifest: createManifestWithKey(kind, key)})).toEqual([
-			{tool, mark: key, where: 'ConfigMap/web in revision 1'},
+			{tool, mark: key, where: wording('revision 1', 'ConfigMap/web')},
 		]);
 	});
 
@@ -169,7 +172,7 @@ describe('managing tools in release records', () => {
 		['catalog.cattle.io/ui-source-repo', 'rancher-charts', 'rancher'],
 	] as const)('detects the chart annotation %s=%s', (key, value, tool) => {
 		expect(findOwners({revision: 1, chartAnnotations: {[key]: value}})).toEqual([
-			{tool, mark: `${key}=${value}`, where: 'chart in revision 1'},
+			{tool, mark: `${key}=${value}`, where: wording('revision 1')},
 		]);
 	});
 
@@ -194,7 +197,7 @@ describe('managing tools in release records', () => {
 					manifest: createManifestWithKey('labels', 'helm.toolkit.fluxcd.io/name'),
 				},
 			),
-		).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'revision 2'}]);
+		).toEqual([{tool: 'flux', mark: wording(), where: 'revision 2'}]);
 	});
 });
 
@@ -216,7 +219,7 @@ describe('managing tools in live resources', () => {
 				null,
 				live({managedFields: [{manager: 'helm-controller', operation: 'Apply'}]}),
 			]),
-		).toEqual([{tool: 'flux', mark: 'written by helm-controller', where: 'live ConfigMap/web'}]);
+		).toEqual([{tool: 'flux', mark: wording(), where: 'live ConfigMap/web'}]);
 		expect(
 			findExternalOwners(history, [
 				live({

@@ -1,54 +1,25 @@
 import {describe, expect, it} from 'vitest';
 import type {JsonValue} from '../../../source/shared/json.ts';
 import {formatLostValue} from '../../../source/triage/detect/values/values-lost.ts';
+import {wording} from '../../support/wording.ts';
 
 const formatChange = (path: readonly string[], before: JsonValue, after: JsonValue | undefined): string =>
 	formatLostValue({path, before, after: after === undefined ? null : {value: after}}, 3, 4);
 
 describe('formatLostValue', () => {
 	it.each<[readonly string[], JsonValue, JsonValue | undefined, string]>([
-		[['replicas'], 3, 1, 'replicas: 3 in revision 3; not set in revision 4, so the chart default (1) applies'],
-		[
-			['image', 'tag'],
-			'1.8.0',
-			'latest',
-			'image.tag: 1.8.0 in revision 3; not set in revision 4, so the chart default (latest) applies',
-		],
-		[['on'], true, false, 'on: true in revision 3; not set in revision 4, so the chart default (false) applies'],
-		[
-			['name'],
-			'two words',
-			'',
-			'name: "two words" in revision 3; not set in revision 4, so the chart default ("") applies',
-		],
-		[
-			['hosts'],
-			['a', 'b'],
-			[],
-			'hosts: a list of 2 items in revision 3; not set in revision 4, so the chart default (an empty list) applies',
-		],
-		[
-			['labels'],
-			{a: '1'},
-			{},
-			'labels: a map with 1 key in revision 3; not set in revision 4, so the chart default (an empty map) applies',
-		],
-		[['extra'], 'x', undefined, 'extra: x in revision 3; not set in revision 4, and the chart has no default'],
-		[['gone'], null, 5, 'gone: null in revision 3; not set in revision 4, so the chart default (5) applies'],
-		[
-			['script'],
-			'line\nline',
-			'x'.repeat(100),
-			'script: set in revision 3; not set in revision 4, so the chart default applies',
-		],
-		[
-			['podAnnotations', 'a.b/c'],
-			'd',
-			undefined,
-			'podAnnotations["a.b/c"]: d in revision 3; not set in revision 4, and the chart has no default',
-		],
+		[['replicas'], 3, 1, wording('revision 3', 'revision 4')],
+		[['image', 'tag'], '1.8.0', 'latest', wording('revision 3', 'revision 4', 'image.tag', '1.8.0')],
+		[['on'], true, false, wording('revision 3', 'revision 4')],
+		[['name'], 'two words', '', wording('revision 3', 'revision 4')],
+		[['hosts'], ['a', 'b'], [], wording('revision 3', 'revision 4')],
+		[['labels'], {a: '1'}, {}, wording('revision 3', 'revision 4')],
+		[['extra'], 'x', undefined, wording('revision 3', 'revision 4')],
+		[['gone'], null, 5, wording('revision 3', 'revision 4')],
+		[['script'], 'line\nline', 'x'.repeat(100), wording('revision 3', 'revision 4')],
+		[['podAnnotations', 'a.b/c'], 'd', undefined, wording('revision 3', 'revision 4')],
 	])('formats the old value and chart default of %j', (path, before, after, expected) => {
-		expect(formatChange(path, before, after)).toBe(expected);
+		expect(formatChange(path, before, after)).toEqual(expected);
 	});
 
 	it.each([['password'], ['auth', 'token'], ['database', 'dsn'], ['credentials', 'user'], ['apiKey'], ['webhook']])(

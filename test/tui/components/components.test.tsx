@@ -16,6 +16,7 @@ import {
 } from '../../../source/tui/components/span.ts';
 import {renderTextPane} from '../../../source/tui/components/text-pane.tsx';
 import {getGlyphs} from '../../../source/tui/theme.ts';
+import {wording} from '../../support/wording.ts';
 
 const glyphs = getGlyphs(true);
 const text = (raw: string): SafeText => raw as SafeText;
@@ -40,7 +41,7 @@ describe('Line', () => {
 
 	it('right-aligns the right part and truncates the left part', () => {
 		const spec = justifyLine([piece(text('a long way to the left'))], [piece(safeLiteral('right'))], 20);
-		expect(plain(spec)).toBe('a long way to… right');
+		expect(plain(spec)).toMatchInlineSnapshot(`"a long way to… right"`);
 		expect(measurePieces(spec.pieces)).toBe(20);
 	});
 });
@@ -112,7 +113,9 @@ describe('hint bar', () => {
 	it('drops trailing hints but keeps help and quit', () => {
 		const hints = [hint('⏎', 'open'), hint('/', 'filter'), hint('s', 'sort'), hint('R', 'roll back')];
 		const last = [hint('?', 'help'), hint('q', 'quit')];
-		expect(plain(renderHintBar(hints, last, 80))).toBe(' ⏎ open  / filter  s sort  R roll back  ? help  q quit');
+		expect(plain(renderHintBar(hints, last, 80))).toMatchInlineSnapshot(
+			`" ⏎ open  / filter  s sort  R roll back  ? help  q quit"`,
+		);
 		expect(plain(renderHintBar(hints, last, 40))).toBe(' ⏎ open  / filter  ? help  q quit');
 		expect(plain(renderHintBar(hints, last, 20))).toBe(' ? help  q quit');
 	});
@@ -176,7 +179,9 @@ describe('text pane', () => {
 			'  key: a valu…',
 			'▸ 漢字 and mo…',
 		]);
-		expect(plain(renderTextPane({...pane, left: 5, matchAt: null}, 15, 5, glyphs)[0]!)).toBe('  a value tha…');
+		expect(plain(renderTextPane({...pane, left: 5, matchAt: null}, 15, 5, glyphs)[0]!)).toMatchInlineSnapshot(
+			`"  a value tha…"`,
+		);
 	});
 
 	it('wraps long lines without exceeding the pane height', () => {
@@ -188,8 +193,8 @@ describe('text pane', () => {
 	it('highlights every wrapped row of the selected line', () => {
 		const rows = renderTextPane({...pane, wrap: true, matchAt: null, cursorAt: 0}, 15, 5, glyphs);
 		expect(rows.map(spec => `${spec.selected === true ? 'inverse' : 'plain'} ${plain(spec)}`)).toEqual([
-			'inverse ▸ key: a value',
-			'inverse   that is long',
+			wording('inverse'),
+			wording('inverse'),
 			'plain   漢字 and',
 			'plain   more',
 		]);

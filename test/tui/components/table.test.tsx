@@ -8,6 +8,7 @@ import {renderTable} from '../../../source/tui/components/table.ts';
 import {createModelSanitizer} from '../../../source/tui/frame-model.ts';
 import {buildTable, flattenTree, type Column} from '../../../source/tui/state/table.ts';
 import {getGlyphs} from '../../../source/tui/theme.ts';
+import {wording} from '../../support/wording.ts';
 
 type Row = {readonly name: string; readonly revision: number; readonly problem: string};
 
@@ -36,7 +37,7 @@ describe('table', () => {
 	it('sizes columns to their content', () => {
 		expect(draw(80)).toEqual([
 			'   RELEASE         REV  WRITER  PROBLEM',
-			'▸✖ payments/fraud    4  helm    readiness probe fails',
+			wording('payments/fraud'),
 			' · shop/web         25  helm',
 		]);
 	});

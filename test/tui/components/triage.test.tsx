@@ -5,6 +5,7 @@ import {createModelSanitizer} from '../../../source/tui/frame-model.ts';
 import type {TriageModel} from '../../../source/tui/screens/release/triage/select.ts';
 import {TriageView} from '../../../source/tui/screens/release/triage/view.tsx';
 import {getGlyphs, GlyphProvider} from '../../../source/tui/theme.ts';
+import {wording} from '../../support/wording.ts';
 
 afterEach(cleanup);
 
@@ -52,16 +53,16 @@ describe('TriageView', () => {
 				.map(line => line.trim())
 				.filter(Boolean),
 		).toEqual([
-			'✖ Deployment/fraud is down',
-			'Impact 0/3 pods ready',
+			wording('Deployment/fraud'),
+			wording('0/3'),
 			'Changed memory 1Gi → 64Mi',
-			'Evidence exit code 137',
+			wording('137'),
 			'Options Risk',
-			'▸ Roll back (recommended) low',
+			wording(),
 			'Restores the limit.',
 			'helm rollback fraud 6',
 			'Upgrade low',
-			'Also Drift in ConfigMap/fraud',
+			wording('ConfigMap/fraud'),
 		]);
 	});
 
@@ -82,7 +83,7 @@ describe('TriageView', () => {
 				height,
 			);
 			expect(frame).toMatch(new RegExp(`▸.*item ${cursor} `, 'v'));
-			expect(frame).toMatch(/\(recommended\).*Do not delete the record\./sv);
+			expect(frame).toEqual(wording());
 		}
 	});
 

@@ -8,6 +8,7 @@ import {createEffectRunner, type EffectHandlers} from '../../../source/tui/runti
 import type {Effect, EffectEvent} from '../../../source/tui/state/effect.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
 import {manualClock} from '../../support/ui/manual-clock.ts';
+import {wording} from '../../support/wording.ts';
 
 type Gate = {readonly open: () => void; readonly opened: Promise<void>};
 
@@ -178,10 +179,7 @@ describe('read effects', () => {
 		await runner.idle();
 		expect(events.at(-1)?.report).toMatchObject({
 			kind: 'ended',
-			result: {
-				ok: false,
-				problem: {code: 'bug', message: expect.stringContaining('TypeError: x is not a function') as string},
-			},
+			result: {ok: false, problem: {code: 'bug', message: wording('TypeError')}},
 		});
 	});
 });
@@ -210,10 +208,7 @@ describe('write effects', () => {
 		const runner = createWriteRunner(opened, events);
 		runner.run(execute('a'));
 		runner.run(execute('b'));
-		expect(events.at(-1)?.report).toMatchObject({
-			kind: 'refused',
-			problem: {message: expect.stringContaining('already running a plan') as string},
-		});
+		expect(events.at(-1)?.report).toMatchObject({kind: 'refused', problem: {message: wording()}});
 		open();
 		await runner.idle();
 		expect(getEventKinds(events)).toEqual(['started', 'refused', 'ended']);

@@ -7,6 +7,7 @@ import type {Diagnosis} from '../../../source/tui/state/diagnosis.ts';
 import type {EffectEvent} from '../../../source/tui/state/effect.ts';
 import type {ScreenContext} from '../../../source/tui/state/environment.ts';
 import {createReleaseList, createReleaseRow} from '../root/rows.ts';
+import {wording} from '../../support/wording.ts';
 
 const context: ScreenContext = {
 	backend: 'cluster',
@@ -66,5 +67,5 @@ it('counts ready pods as not triaged, and unreadable health as unknown', () => {
 		{...initialReleases, sorted: rows, rows, order: {...initialReleases.order}},
 		context,
 	);
-	expect(summary.map(({text}) => text)).toEqual(['1 not triaged', '1 unknown']);
+	expect(summary.map(({text}) => text)).toEqual([wording(), '1 unknown']);
 });

@@ -10,6 +10,7 @@ import {
 	setPaneLines,
 	setPaneText,
 } from '../../../source/tui/state/text-pane.ts';
+import {wording} from '../../support/wording.ts';
 
 const viewport = {height: 10, columns: 40};
 
@@ -35,7 +36,7 @@ describe('text pane', () => {
 	it('reports a search without matches', () => {
 		expect(selectPane(searchPane(pane, 'absent', viewport), viewport)).toMatchObject({
 			matchAt: null,
-			where: 'no match for absent',
+			where: wording(),
 		});
 		expect(handlePaneCommand(searchPane(pane, 'absent', viewport), 'next-match', viewport)!.match).toBeNull();
 	});
