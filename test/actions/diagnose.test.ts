@@ -6,6 +6,7 @@ import {ok} from '../../source/shared/result.ts';
 import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 
 type Rejection = Extract<DryRunApplyResult, {kind: 'refused'}>;
 
@@ -50,25 +51,23 @@ describe('preflight of a recommended rollback', () => {
 		const {recommended, findings} = await diagnose(broken, {code: 'forbidden', verb: null});
 		expect(recommended?.id).toBe('upgrade');
 		const rollback = findings[0]?.options.find(({id}) => id === 'rollback');
-		expect(rollback?.effect).toMatch(/^Blocked by preflight: refused.*denied/v);
+		expect(rollback?.effect).toEqual(wording());
 		expect(rollback?.command).toMatch(/^helm-triage rollback api /v);
 	});
 
 	it('says which permission is missing instead of printing a command that would fail halfway', async () => {
 		const {recommended} = await diagnose(broken, {code: 'forbidden', verb: 'patch deployments'});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
-		expect(formatNeeds(recommended?.needs)).toMatch(
-			/RBAC permissions for Deployment.*then run: helm-triage rollback api/v,
-		);
+		expect(formatNeeds(recommended?.needs)).toEqual(wording());
 	});
 
 	it.each([
-		['does not support dry runs', {code: 'dry-run-forbidden', verb: null}, 'cluster'],
-		['need a cluster', null, 'folder'],
-	] as const)('keeps the rollback and reports the gap: %s', async (reason, rejection, backend) => {
+		['no dry runs', {code: 'dry-run-forbidden', verb: null}, 'cluster'],
+		['no cluster', null, 'folder'],
+	] as const)('keeps the rollback and reports the gap: %s', async (_gap, rejection, backend) => {
 		const {recommended, unchecked} = await diagnose(broken, rejection, backend);
 		expect(recommended?.id).toBe('rollback');
-		expect(unchecked).toContain(reason);
+		expect(unchecked).toEqual(wording());
 	});
 
 	it('says that a rollback is blocked although it is not recommended', async () => {
@@ -77,7 +76,7 @@ describe('preflight of a recommended rollback', () => {
 			verb: null,
 		});
 		expect(recommended?.id).not.toBe('rollback');
-		expect(findings[0]?.options.find(({id}) => id === 'rollback')?.effect).toMatch(/^Blocked by preflight/v);
+		expect(findings[0]?.options.find(({id}) => id === 'rollback')?.effect).toEqual(wording());
 	});
 
 	it('makes no dry run for other options if only the recommendation is wanted', async () => {

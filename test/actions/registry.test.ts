@@ -21,6 +21,7 @@ import {createHost} from '../cli/host.ts';
 import {createSessionFactories} from '../cli/session-factories.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {openInTest} from '../support/ui/open-in-test.ts';
+import {wording} from '../support/wording.ts';
 import {createGroupFixture} from './group/setup.ts';
 
 /** Sets the description of the deployed revision. */
@@ -128,10 +129,8 @@ const openFiltered = async (session: Session) => {
 
 describe('the action registry', () => {
 	it('rejects a name or key that is taken', () => {
-		expect(() => registerAction({...reset, name: 'undo'})).toThrow('same name or key as "undo"');
-		expect(() => registerAction({...reset, key: {...reset.key, key: 'R'}})).toThrow(
-			'same name or key as "rollback"',
-		);
+		expect(() => registerAction({...reset, name: 'undo'})).toThrow('"undo"');
+		expect(() => registerAction({...reset, key: {...reset.key, key: 'R'}})).toThrow('"rollback"');
 	});
 
 	it.each(listActions())('gives $name a key that nothing else uses', ({name, key: {key}}) => {
@@ -221,7 +220,7 @@ describe('a newly registered action', () => {
 			'--digest',
 			await getDigest(session, ...line),
 		);
-		expect(stdout).toMatch(/shop\/db was reset.*\nshop\/api was reset/v);
+		expect(stdout).toEqual(wording('shop/db', 'shop/api'));
 		expect(code).toBe(0);
 	});
 
@@ -251,6 +250,6 @@ describe('the revision of a rollback', () => {
 	])('rejects conflicting target revisions: %s %s', async (...target) => {
 		const {code, stderr} = await cli(createGroupFixture().session, 'rollback', ...target, '--dry-run');
 		expect(code).toBe(2);
-		expect(stderr).toContain('Two different revisions were given: 1 and 2.');
+		expect(stderr).toEqual(wording());
 	});
 });

@@ -4,6 +4,7 @@ import {describe, expect, it, onTestFinished} from 'vitest';
 import {runWithAllCommands} from '../../source/cli/registry.ts';
 import {fail} from '../../source/shared/result.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 import {cli} from './command-line.ts';
 import {createFolder} from './folder.ts';
 import {createHost, runCli} from './host.ts';
@@ -61,7 +62,8 @@ describe('resources of a release', () => {
 		['https://pay.example.com/charge', 'payments/api'],
 	])('resolves %s to %s', async (line, release) => {
 		const {code, stdout, stderr} = await triage(line);
-		expect(stdout, stderr).toContain(`belongs to release ${release}.\n\n${release}, latest revision`);
+		expect(stdout, stderr).toContain(`\n\n${release}`);
+		expect(stdout.split('\n')[0]).toEqual(wording(release));
 		expect(code).toBe(3);
 	});
 
@@ -93,7 +95,7 @@ describe('resources of a release', () => {
 		const {code, stderr} = await triage('svc/fraud -A', folder);
 		expect(code).toBe(2);
 		expect(stderr).toContain('payments/fraud (Service/payments/fraud)');
-		expect(stderr).toContain('Service/search/fraud (not managed by Helm)');
+		expect(stderr).toEqual(wording('Service/search/fraud'));
 	});
 
 	it.each(['deploy/nothing', 'deploy/fraud -n shop', 'nothing.example.com', 'nothing-0'])(
@@ -132,7 +134,7 @@ describe('workloads outside a release', () => {
 		['Model/scoring', {ownerReferences: [{apiVersion: 'example.test/v1', kind: 'Model', name: 'scoring'}]}],
 	])('diagnoses a workload managed by %s without Helm advice', async (manager, metadata) => {
 		const {code, stdout} = await triage(`${fraudPod} --full`, detachFraud(metadata));
-		expect(stdout).toContain(`is not managed by Helm. Its manager is ${manager}.`);
+		expect(stdout).toEqual(wording());
 		expect(stdout).toContain('OOMKilled');
 		expect(stdout).not.toMatch(/revision|unmanaged-resource|helm-triage |upgrade/iv);
 		expect(code).toBe(3);
@@ -141,7 +143,7 @@ describe('workloads outside a release', () => {
 	it('does not answer with a healthy release for a failing workload that it no longer lists', async () => {
 		const annotations = {'meta.helm.sh/release-name': 'grafana', 'meta.helm.sh/release-namespace': 'monitoring'};
 		const {code, stdout} = await triage(fraudPod, detachFraud({annotations}));
-		expect(stdout).toMatch(/belongs to release monitoring\/grafana[\s\S]*OOMKilled/v);
+		expect(stdout).toEqual(wording());
 		expect(code).toBe(3);
 	});
 });

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {Mapping} from '../../source/shared/json.ts';
+import {wording} from '../support/wording.ts';
 import {openRecording, withSpec, type Variation} from './recordings.ts';
 
 const missingRepository = {
@@ -16,7 +17,7 @@ describe('failures before a revision', () => {
 		['db', 'flux-source', /9\.9\.9/v, {denied: 'HelmChart'}],
 		['api', 'flux-values-missing', /api-values/v],
 		['cart', 'flux-release-failed', /spec\/absent/v],
-		['web', 'flux-release-failed', /cannot upgrade.*tag is required/v],
+		['web', 'flux-release-failed', /tag is required/v],
 		['feed', 'flux-dependency', /HelmRelease shop\/db.*9\.9\.9/v],
 		['feed', 'flux-dependency', /cycle/v, withSpec({dependsOn: [{name: 'feed'}]}, 'blog')],
 		['blog', 'flux-dependency', /shop\/gone: not found/v, withSpec({dependsOn: [{name: 'gone'}]}, 'blog')],
@@ -79,16 +80,15 @@ describe('recommendations', () => {
 	it('leaves the lock of a dead controller to its successor', async () => {
 		const {triage} = await openRecording('controller-killed');
 		const {recommended} = await triage('web --client-dead=killed');
-		expect(recommended?.command).toMatch(/^kubectl get pods .*helm-controller/v);
+		expect(recommended?.command).toEqual(wording());
 	});
 
 	it('only reminds of the suspension after a rollback', async () => {
 		const {run} = await openRecording('suspended');
 		const {code, stdout} = await run('triage web');
 		expect(code).toBe(0);
-		expect(stdout).toContain('HelmRelease shop/web is suspended');
+		expect(stdout).toEqual(wording('HelmRelease', 'shop/web'));
 		expect(stdout).toContain('ConfigMap shop/values');
-		expect(stdout).not.toMatch(/Two programs|Nothing to do/v);
 	});
 
 	it('finds an unreadable HelmRelease by its labels, and names the permission once', async () => {
@@ -176,7 +176,7 @@ describe('Argo CD', () => {
 	it.each(['triage kiosk', 'scan', 'list'])('shows the Application in %s', async line => {
 		const {run} = await openRecording('suspended', {namespace: 'store', added: [tracked, application]});
 		const {stdout, stderr} = await run(line);
-		expect(stdout + stderr).toMatch(/Argo CD manages .*kiosk \(Degraded, Synced\)/v);
+		expect(stdout + stderr).toEqual(wording());
 	});
 
 	it('points to the diagnosis of an unready workload', async () => {

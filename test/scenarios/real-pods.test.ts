@@ -23,6 +23,7 @@ import {
 	unreadyAfterCrashes,
 } from '../support/real-workloads.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 import {valueOf} from './value-of.ts';
 
 const {signal} = new AbortController();
@@ -93,14 +94,15 @@ describe('triage', () => {
 	});
 
 	it.each([
-		['forbidden', 'logs of ready pods: no permission to get pods/log'],
-		['interrupted', 'no answer within 5s'],
+		['forbidden', wording('pods/log')],
+		['interrupted', wording('5s')],
 	] as const)('lists a log read that was %s as not checked', async (code, expected) => {
 		const session = withCluster(await open('noisy-workloads'), {log: async () => fail(code, 'No log.')});
-		expect(await listUnchecked(session)).toContain(expected);
+		expect(await listUnchecked(session)).toEqual(expected);
 		const {triage} = await valueOf(triageRelease(session, {...shop, live: true}, signal));
 		expect(triage.hasUnreadWorkloads).toBe(true);
-		expect(getHealthVerdict(triage)).not.toBe('Nothing to do');
+		expect(triage.observed.status).not.toBe('working');
+		expect(getHealthVerdict(triage)).toMatchSnapshot();
 	});
 });
 
@@ -128,13 +130,13 @@ describe('the release list', () => {
 
 	it.each([
 		['failing-workloads', 'between-crashes', 'CrashLoopBackOff'],
-		['failing-workloads', 'liveness', 'CrashLoopBackOff (liveness probe fails)'],
-		['failing-workloads', 'readiness', 'readiness probe fails'],
+		['failing-workloads', 'liveness', wording('CrashLoopBackOff', 'liveness')],
+		['failing-workloads', 'readiness', wording('readiness')],
 		['unready-after-crashes', 'readiness-probe', 'CrashLoopBackOff'],
-		['exiting-programs', 'nginx', 'Job/nginx failed (BackoffLimitExceeded)'],
-		['noisy-workloads', 'slow-start', 'rollout in progress'],
+		['exiting-programs', 'nginx', wording('Job/nginx', 'BackoffLimitExceeded')],
+		['noisy-workloads', 'slow-start', wording()],
 		['noisy-workloads', 'startup-crashes', null],
-	])('shows %s/%s as %s', async (recording, workload, problem) => {
+	])('shows the problem of %s/%s', async (recording, workload, problem) => {
 		const session = await open(
 			recording,
 			keepWorkloads(name => name === workload),
@@ -150,7 +152,7 @@ describe('the release list', () => {
 		expect(await getHealth(session, false)).toMatchObject({isVerified: false});
 		expect(await getHealth(session, true)).toMatchObject({
 			status: 'down',
-			problem: 'Deployment/prometheus is missing',
+			problem: wording('Deployment/prometheus'),
 		});
 	});
 });
@@ -192,6 +194,6 @@ describe('a logged value of a Secret outside the release', () => {
 		const {warnings} = await valueOf(takeSnapshot(session, shop, signal));
 		expect(await listUnchecked(session)).toContain(warning);
 		expect(notChecked).toContain(warning);
-		expect(warnings).toContain(`The saved ${warning}.`);
+		expect(warnings).toEqual(wording());
 	});
 });

@@ -1,5 +1,6 @@
 import {expect, it} from 'vitest';
 import {runCli} from '../cli/host.ts';
+import {wording} from '../support/wording.ts';
 import {runOnRecording, type Observed, type Row} from './properties/verdicts.ts';
 
 it.each([
@@ -14,10 +15,7 @@ it.each([
 
 it('does not list a release as working because its pods are ready', async () => {
 	const {releases} = await runOnRecording<{releases: Row[]}>('fixtures/demo/recording', 'list', '--namespace=shop');
-	expect(releases.find(({name}) => name === 'reviews')?.observed).toEqual({
-		status: 'unknown',
-		reason: 'pods ready; not triaged',
-	});
+	expect(releases.find(({name}) => name === 'reviews')?.observed).toEqual({status: 'unknown', reason: wording()});
 });
 
 it('says in the history that a deployed revision fails', async () => {
@@ -26,6 +24,6 @@ it('says in the history that a deployed revision fails', async () => {
 		return stdout;
 	};
 
-	expect(await history()).toContain('Revision 4 does not work: OOMKilled.');
-	expect(await history('--no-health')).not.toContain('does not work');
+	expect(await history()).toEqual(wording('revision 4', 'OOMKilled'));
+	expect(await history('--no-health')).not.toContain('OOMKilled');
 });

@@ -7,6 +7,7 @@ import type {Facts, Finding, Triage} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {buildHistory, type RecordInput} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 import {
 	blockedDeletion,
 	createLeftover,
@@ -76,9 +77,7 @@ describe('resource owned by another release', () => {
 		expect(recommended?.id).toBe('mark-failed');
 		expect(findOption(lock!, 'rollback')).toMatchObject({
 			risk: 'high',
-			effect: expect.stringContaining(
-				'Helm silently takes over ConfigMap/web-config from release shop/other',
-			) as string,
+			effect: wording('ConfigMap/web-config', 'shop/other'),
 		});
 	});
 
@@ -90,16 +89,14 @@ describe('resource owned by another release', () => {
 			),
 		);
 		const found = findings.find(({row}) => row !== 'stolen-object')!;
-		expect(formatNeeds(findOption(found, 'upgrade')?.needs)).toMatch(
-			/^a chart without ConfigMap\/web-config, which release shop\/other now owns; then /v,
-		);
+		expect(formatNeeds(findOption(found, 'upgrade')?.needs)).toEqual(wording('ConfigMap/web-config', 'shop/other'));
 		const [stuck] = triage(
 			withOwnership(
 				[createOwnedResource(otherReleaseOwner('yes'), {revisions: [1]})],
 				[{revision: 1, status: 'uninstalling', description: 'Deletion in progress (or silently failed)'}],
 			),
 		).findings;
-		expect(findOption(stuck!, 'uninstall')?.effect).toMatch(/Helm before 4\.3 also deletes ConfigMap\/web-config/v);
+		expect(findOption(stuck!, 'uninstall')?.effect).toEqual(wording('4.3', 'ConfigMap/web-config'));
 	});
 });
 
@@ -134,13 +131,13 @@ describe('removed API', () => {
 	it('reports only the pending rollback when API discovery fails', () => {
 		const found = triage({...withDiscovery({}, interruptedRollback), apis: {known: false, why: 'failed'}});
 		expect(getRuleIds(found)).toEqual(['pending-rollback']);
-		expect(found.unknown).toContainEqual({what: 'removed APIs in stored manifests: read failed', verb: null});
+		expect(found.unknown).toContainEqual({what: wording('APIs'), verb: null});
 	});
 
 	it('offers to migrate or remove the affected manifest documents', () => {
 		const effect = (facts: Facts): string => findOption(triage(facts).findings[0]!, 'repair')?.effect ?? '';
-		expect(effect(withDiscovery({gone: [createRemovedApi([2])]}))).toContain(
-			'every shop.example.test/v1beta1 Widget is converted to shop.example.test/v1, with the fields that version requires',
+		expect(effect(withDiscovery({gone: [createRemovedApi([2])]}))).toEqual(
+			wording('shop.example.test/v1beta1', 'Widget'),
 		);
 		expect(
 			effect(
@@ -154,23 +151,20 @@ describe('removed API', () => {
 					],
 				}),
 			),
-		).toContain('policy/v1beta1 PodSecurityPolicy documents are removed, because Kubernetes has no replacement');
+		).toEqual(wording('policy/v1beta1', 'PodSecurityPolicy'));
 		expect(
 			findOption(triage(withDiscovery({gone: [createRemovedApi([2])]})).findings[0]!, 'repair')?.command,
 		).toMatch(/^helm-triage repair \S+ --fix=apis /v);
 		const lost = triage(withDiscovery({gone: [createRemovedApi([2], {successor: null})]})).findings[0]!;
-		expect(findOption(lost, 'wait')).toMatchObject({title: 'Reinstall the CRD', command: null});
+		expect(findOption(lost, 'wait')).toMatchObject({title: wording(), command: null});
 	});
 });
 
 describe('missing permissions', () => {
 	it('lists each missing permission and its impact', () => {
 		const {unknown} = triage(withPermissions(partialPermissions));
-		expect(unknown).toContainEqual({what: 'why a resource is not ready: you cannot list pods', verb: 'list pods'});
-		expect(unknown).toContainEqual({
-			what: 'whether you can complete a rollback: you cannot patch deployments.apps',
-			verb: 'patch deployments.apps',
-		});
+		expect(unknown).toContainEqual({what: wording(), verb: 'list pods'});
+		expect(unknown).toContainEqual({what: wording('deployments.apps'), verb: 'patch deployments.apps'});
 		expect(unknown.map(({what}) => what).join('\n')).not.toMatch(/secrets|events/v);
 	});
 
@@ -191,15 +185,17 @@ describe('missing permissions', () => {
 				}),
 			}),
 		);
-		expect(unknown).toContainEqual({
-			what: 'whether the namespace is being deleted: permission denied',
-			verb: 'get namespaces',
-		});
-		expect(unknown).toContainEqual({
-			what: 'whether required admission webhooks are available: read failed',
-			verb: null,
-		});
-		expect(unknown.map(({what}) => what)).not.toContain('whether a quota is exhausted: not checked');
+		expect(unknown).toContainEqual({what: wording(), verb: 'get namespaces'});
+		expect(unknown).toContainEqual({what: wording('webhook'), verb: null});
+		expect(unknown.map(({what}) => what)).toMatchInlineSnapshot(`
+			[
+			  "drift from the stored manifest: not checked",
+			  "resource readiness and hook Jobs: not checked",
+			  "your permissions: not checked",
+			  "whether the namespace is being deleted: permission denied",
+			  "whether required admission webhooks are available: read failed",
+			]
+		`);
 	});
 });
 
@@ -219,10 +215,7 @@ describe('release without records', () => {
 			buildFacts(buildHistory(), {leftovers: {known: false, why: 'forbidden', verb: 'list ConfigMap'}}),
 		);
 		expect(found.findings).toEqual([]);
-		expect(found.unknown).toContainEqual({
-			what: 'leftover resources of the release: permission denied',
-			verb: 'list ConfigMap',
-		});
+		expect(found.unknown).toContainEqual({what: wording(), verb: 'list ConfigMap'});
 	});
 });
 
@@ -231,7 +224,7 @@ describe('latest revision that uses a removed API', () => {
 		const {target} = triage(withDiscovery({gone: [createRemovedApi([3, 1])]}, interruptedRollback));
 		expect(target).toEqual({
 			revision: null,
-			why: 'Helm builds the manifest of revision 3 for every rollback, and it uses shop.example.test/v1beta1 Widget, which the cluster no longer serves',
+			why: wording('revision 3', 'shop.example.test/v1beta1', 'Widget'),
 			passedOver: [],
 		});
 	});

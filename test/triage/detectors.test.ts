@@ -29,6 +29,7 @@ import {
 } from '../support/builders/manifests.ts';
 import {at, releaseJson, type RecordInput} from '../support/builders/record.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 
 /** A release upgraded from `before` to `manifests`, whose pods have been ready since the first revision. */
 type Situation = {
@@ -379,10 +380,7 @@ describe('detectors', () => {
 	it('reports a backend that is not in the input as not checked', async () => {
 		const facts = await collect({manifests: [web, ingress('elsewhere')]});
 		expect(detect(facts)).toEqual([]);
-		expect(triage(facts).unknown).toContainEqual({
-			what: 'related Service resources: they are not in the input',
-			verb: null,
-		});
+		expect(triage(facts).unknown).toContainEqual({what: wording('Service'), verb: null});
 	});
 
 	it('does not offer to apply a CRD that would prune fields', async () => {

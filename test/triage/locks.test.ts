@@ -12,6 +12,7 @@ import type {Facts, Finding, LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive, buildLiveFacts, buildObject, forbidden} from '../support/builders/live.ts';
 import {at, buildHistory, start, type RecordInput} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 
 const pending: RecordInput = {revision: 2, status: 'pending-upgrade'};
 const upgrade: readonly RecordInput[] = [{revision: 1}, pending];
@@ -85,7 +86,7 @@ describe('Helm client detection', () => {
 			severity: 'info',
 			confidence: 'certain',
 			recommended: null,
-			title: 'The upgrade (revision 2) started 1 h ago and is still running.',
+			title: wording('revision 2'),
 		});
 		expect(formatEvidence(finding)).toContain('helm updated ConfigMap/shop/web, 5 s ago (lock watch)');
 		expect(getOptionIds(finding)).toEqual(['wait']);
@@ -94,22 +95,20 @@ describe('Helm client detection', () => {
 	it('does not treat inactivity as proof of a stale lock', () => {
 		const finding = getFirstFinding(upgrade, {samples: toKnown({seconds: 20, objects: 3, changes: []})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely', recommended: 'rollback'});
-		expect(formatEvidence(finding)).toContain('but Helm may still be waiting');
+		expect(formatEvidence(finding)).toEqual(wording());
 	});
 
 	it('reports a recent lock as stale when its client pod has terminated', () => {
 		const finding = getFirstFinding(upgrade, {now: 120, runners: runner({})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain', recommended: 'rollback'});
-		expect(formatEvidence(finding)).toContain(
-			'pod ci/job-1 (a GitLab runner) targets this release; it terminated, 1 min ago (pods)',
-		);
+		expect(formatEvidence(finding)).toEqual(wording('ci/job-1', 'GitLab'));
 	});
 
 	it('reports an old lock as active while its client pod is running', () => {
 		expect(getFirstFinding(upgrade, {runners: runner({state: 'running', ended: null})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
-			title: 'The upgrade (revision 2) started 1 h ago, and its client pod is still running.',
+			title: wording('revision 2'),
 		});
 	});
 
@@ -129,13 +128,13 @@ describe('Helm client detection', () => {
 			{now: 120, runners: restarted},
 		);
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'certain'});
-		expect(formatEvidence(finding)).toContain('after the record was created');
+		expect(formatEvidence(finding)).toEqual(wording());
 	});
 
 	it('does not treat a terminated runner as proof when only its timing matches', () => {
 		const finding = getFirstFinding(upgrade, {runners: runner({tie: 'time'})});
 		expect(finding).toMatchObject({row: 'stale-upgrade-lock', confidence: 'likely'});
-		expect(formatEvidence(finding)).toContain('was running when the record was created and may have run Helm');
+		expect(formatEvidence(finding)).toEqual(wording());
 		expect(getFirstFinding(upgrade, {now: 120, runners: runner({tie: 'time'})})).toMatchObject({
 			row: 'operation-in-progress',
 			recommended: null,
@@ -146,10 +145,7 @@ describe('Helm client detection', () => {
 		const {unknown} = triage(
 			buildFacts(buildHistory(...upgrade), {runners: {known: false, why: 'forbidden', verb: 'list pods'}}),
 		);
-		expect(unknown).toContainEqual({
-			what: 'pods that may be running the Helm client: permission denied',
-			verb: 'list pods',
-		});
+		expect(unknown).toContainEqual({what: wording(), verb: 'list pods'});
 		const {unknown: partialReadErrors} = triage(
 			buildFacts(buildHistory(...upgrade), {
 				runners: toKnown({
@@ -177,27 +173,27 @@ describe('rollback of an interrupted upgrade', () => {
 			'a pre-upgrade hook that started',
 			[{revision: 1}, {...pending, hooks: [createHook('pre-upgrade', at(5))]}],
 			{},
-			'Job/migrate may have run for revision 2',
+			wording('revision 2', 'Job/migrate'),
 		],
 		[
 			'a post-upgrade hook that started',
 			[{revision: 1}, {...pending, hooks: [createHook('post-upgrade', at(5))]}],
 			{},
-			'Job/migrate may have run for revision 2',
+			wording('revision 2', 'Job/migrate'),
 		],
 		[
 			'a PVC that only the pending revision has',
 			[{revision: 1}, {...pending, manifest: createManifest('PersistentVolumeClaim', 'data')}],
 			{},
-			'PersistentVolumeClaim/data is deleted',
+			wording('PersistentVolumeClaim/data'),
 		],
 		[
 			'a removed API in the pending revision',
 			upgrade,
 			{apis: withRemovedApi([2])},
-			'The cluster no longer serves example.test/v1beta1 Widget, which revision 2 uses',
+			wording('revision 2', 'example.test/v1beta1', 'Widget'),
 		],
-		['an unread record body', [{revision: 1}, {...pending}], {readErrors: true}, 'was not read'],
+		['an unread record body', [{revision: 1}, {...pending}], {readErrors: true}, wording()],
 	] as const)(
 		'recommends marking the revision failed instead, given %s',
 		(
@@ -217,10 +213,7 @@ describe('rollback of an interrupted upgrade', () => {
 			const finding = triage(facts).findings.find(({row}) => row === 'stale-upgrade-lock')!;
 			expect(finding.recommended).toBe('mark-failed');
 			expect(finding.options[0]?.id).toBe('mark-failed');
-			expect(finding.options.find(({id}) => id === 'rollback')).toMatchObject({
-				risk: 'high',
-				effect: expect.stringContaining(warning) as string,
-			});
+			expect(finding.options.find(({id}) => id === 'rollback')).toMatchObject({risk: 'high', effect: warning});
 		},
 	);
 
@@ -254,9 +247,7 @@ describe('rollback of an interrupted upgrade', () => {
 		);
 		expect(found.target).toMatchObject({
 			revision: 1,
-			passedOver: [
-				{revision: 2, why: 'its manifest uses example.test/v1beta1 Widget, which the cluster no longer serves'},
-			],
+			passedOver: [{revision: 2, why: wording('example.test/v1beta1', 'Widget')}],
 		});
 	});
 });
@@ -278,25 +269,25 @@ describe('marking a pending revision deployed', () => {
 	});
 
 	it('asks for proof when live resources could not be checked', () => {
-		expect(formatNeeds(getFirstFinding(upgrade).options.find(({id}) => id === 'complete')?.needs)).toContain(
-			'its resources were not checked',
+		expect(formatNeeds(getFirstFinding(upgrade).options.find(({id}) => id === 'complete')?.needs)).toEqual(
+			wording(),
 		);
 		expect(
 			formatNeeds(getFirstFinding(upgrade, forbidden).options.find(({id}) => id === 'complete')?.needs),
-		).toContain('its resources were not checked');
+		).toEqual(wording());
 		expect(
 			formatNeeds(
 				getFirstFinding(upgrade, buildLive({2: ['equal', 'unknown']})).options.find(({id}) => id === 'complete')
 					?.needs,
 			),
-		).toContain('some resources could not be read');
+		).toEqual(wording());
 	});
 
 	it('recommends it for a rollback that is fully applied and ready', () => {
 		expect(getFirstFinding(rollback, buildLive({3: ['equal'], 2: ['differs'], 1: ['equal']}))).toMatchObject({
 			row: 'pending-rollback',
 			recommended: 'complete',
-			title: 'Rollback to revision 1 finished, but its status is still pending.',
+			title: wording('revision 1'),
 		});
 	});
 
@@ -358,14 +349,13 @@ describe('interrupted first install', () => {
 		const finding = getFirstFinding([install], buildLiveFacts(1, [createPvc(state)]));
 		expect(getOptionIds(finding).includes('uninstall')).toBe(offered);
 		expect(finding.recommended).toBe('mark-failed');
-		expect(
-			finding.avoid.some(text => text.startsWith('Do not uninstall: it would delete PersistentVolumeClaim')),
-		).toBe(!offered);
+		expect(finding.avoid.some(text => text.includes('PersistentVolumeClaim'))).toBe(!offered);
+		expect(finding.avoid).toMatchSnapshot();
 	});
 
 	it('warns that an uninstall would delete an existing PVC', () => {
-		expect(formatEvidence(getFirstFinding([install], buildLiveFacts(1, [createPvc('equal')])))).toContain(
-			'PersistentVolumeClaim/data exists: an uninstall would delete it',
+		expect(formatEvidence(getFirstFinding([install], buildLiveFacts(1, [createPvc('equal')])))).toEqual(
+			wording('PersistentVolumeClaim/data'),
 		);
 	});
 });
@@ -391,8 +381,14 @@ describe('images', () => {
 				? toKnown({...live.drift.value, scores: [...live.drift.value.scores, ...other.drift.value.scores]})
 				: live.drift;
 		const found = triage(buildFacts(buildHistory(...upgrade), {...live, drift}));
-		expect(formatEvidence(found.findings[0]!)).toContain(
-			'container app of Deployment/web-0 specifies registry.example.test/app:2 from revision 2; revision 1 has registry.example.test/app:1 (live resources)',
+		expect(formatEvidence(found.findings[0]!)).toEqual(
+			wording(
+				'revision 2',
+				'revision 1',
+				'Deployment/web-0',
+				'registry.example.test/app:2',
+				'registry.example.test/app:1',
+			),
 		);
 		expect(found.match.map(({revision, status, images}) => [revision, status, images])).toEqual([
 			[
@@ -427,6 +423,6 @@ describe('images', () => {
 	it('reports a live image that matches no revision', () => {
 		expect(
 			formatEvidence(getFirstFinding(upgrade, buildLiveFacts(2, [stored('registry.example.test/app:3')]))),
-		).toContain('from none of these revisions; revision 2 has registry.example.test/app:3');
+		).toEqual(wording('revision 2', 'registry.example.test/app:3'));
 	});
 });

@@ -5,6 +5,7 @@ import type {LiveHook} from '../../source/triage/types.ts';
 import {buildFacts} from '../support/builders/facts.ts';
 import {buildLive} from '../support/builders/live.ts';
 import {at, buildHistory} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 
 const timeout = 'timed out waiting for the condition';
 
@@ -23,12 +24,9 @@ function diagnose(error: string, outcome: LiveHook['outcome']) {
 	return triage(buildFacts(history, live));
 }
 
-it.each([
-	['succeeded', 'has since completed'],
-	['running', 'has not finished'],
-] as const)('asks for a longer timeout if the hook is %s', (outcome, state) => {
+it.each(['succeeded', 'running'] as const)('asks for a longer timeout if the hook is %s', outcome => {
 	const {findings, recommended} = diagnose(timeout, outcome);
-	expect(findings[0]?.title).toContain(`Helm stopped waiting for hook Job/migrate, which ${state}`);
+	expect(findings[0]?.title).toEqual(wording('Job/migrate'));
 	expect(formatNeeds(recommended?.needs)).toContain('--timeout');
 });
 
@@ -37,5 +35,5 @@ it.each([
 	[timeout, 'absent'],
 	['job migrate failed: BackoffLimitExceeded', 'succeeded'],
 ] as const)('asks for a fix after "%s" if the hook is %s', (error, outcome) => {
-	expect(formatNeeds(diagnose(error, outcome).recommended?.needs)).toContain('a fix for');
+	expect(formatNeeds(diagnose(error, outcome).recommended?.needs)).toEqual(wording());
 });

@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {getHealthVerdict} from '../../source/triage/render/view.ts';
 import {resource, service, workload, type Manifest} from '../support/builders/manifests.ts';
 import {at} from '../support/builders/record.ts';
+import {wording} from '../support/wording.ts';
 import {condition, diagnose, now, run, warning} from './causes/situation.ts';
 
 const listUnproven = async (...live: readonly Manifest[]) => {
@@ -32,9 +33,11 @@ const readableKinds = [
 
 describe('a workload that has just started', () => {
 	it('is unproven for a minute', async () => {
-		expect(await listUnproven(...startedAgo(59))).toEqual([
-			'Up for less than a minute when checked: Deployment/web.',
-		]);
+		expect(await listUnproven(...startedAgo(59))).toMatchInlineSnapshot(`
+			[
+			  "Up for less than a minute when checked: Deployment/web.",
+			]
+		`);
 		expect(await listUnproven(...startedAgo(60))).toEqual([]);
 	});
 
@@ -45,21 +48,21 @@ describe('a workload that has just started', () => {
 	it('makes the verdict tentative', async () => {
 		const getVerdict = async (seconds: number) =>
 			getHealthVerdict(await diagnose({live: [...startedAgo(seconds), ...readableKinds], stored: [workload()]}));
-		expect(await getVerdict(5)).toBe('No problem found so far');
-		expect(await getVerdict(600)).toBe('Nothing to do');
+		expect(await getVerdict(5)).toMatchInlineSnapshot(`"No problem found so far"`);
+		expect(await getVerdict(600)).toMatchInlineSnapshot(`"Nothing to do"`);
 	});
 });
 
 describe('a working release with a note', () => {
 	it.each([
-		['web', [], 'Nothing to do'],
-		['web-api', ['resource-misconfigured'], 'No failure found'],
+		['web', [], wording()],
+		['web-api', ['resource-misconfigured'], wording()],
 	])('has a verdict that depends on whether the address %s resolves', async (host, notes, verdict) => {
 		const client = workload({container: {env: [{name: 'API_URL', value: `http://${host}:80`}]}});
 		const live = [run(client)[0]!, ...startedAgo(600).slice(1), service(), ...readableKinds];
 		const result = await diagnose({live, stored: [client, service()]});
 		expect(result.findings.map(({row}) => row)).toEqual(notes);
-		expect(getHealthVerdict(result)).toBe(verdict);
+		expect(getHealthVerdict(result)).toEqual(verdict);
 	});
 });
 
@@ -90,7 +93,7 @@ describe('a CronJob', () => {
 		['keeps no Jobs, and last started before the revision', [cronJob(ran(1990, 2010))]],
 		['keeps no Jobs, and has not finished its latest run', [cronJob(ran(3000, 1510))]],
 	])('is unproven if it %s', async (_, live) => {
-		expect(await listUnproven(...live)).toEqual(['No completed run with the current template: CronJob/backup.']);
+		expect(await listUnproven(...live)).toEqual([wording('CronJob/backup')]);
 	});
 
 	it.each([
@@ -103,5 +106,9 @@ describe('a CronJob', () => {
 });
 
 it('names a workload that the chart scales to zero', async () => {
-	expect(await listUnproven(workload({spec: {replicas: 0}}))).toEqual(['No replicas: Deployment/web.']);
+	expect(await listUnproven(workload({spec: {replicas: 0}}))).toMatchInlineSnapshot(`
+		[
+		  "No replicas: Deployment/web.",
+		]
+	`);
 });

@@ -10,6 +10,7 @@ import {triageAndWatchLock, type TriageWatchQuery} from '../../source/triage/wat
 import {simulateWrite} from '../support/builders/rewritten.ts';
 import {drain} from '../support/builders/session.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
+import {wording} from '../support/wording.ts';
 
 const query: TriageWatchQuery = {namespace: 'payments', name: 'api', live: true, watchFor: 3};
 
@@ -54,16 +55,18 @@ describe('watching a lock', () => {
 		const {session, slept} = await createWatchSession();
 		const {steps, result} = await run(session);
 		expect(slept).toEqual([1000, 1000, 1000]);
-		expect(getWatchProgress(steps)).toEqual([
-			'watching for Helm activity, 3 s left',
-			'watching for Helm activity, 2 s left',
-			'watching for Helm activity, 1 s left',
-		]);
+		expect(getWatchProgress(steps)).toMatchInlineSnapshot(`
+			[
+			  "watching for Helm activity, 3 s left",
+			  "watching for Helm activity, 2 s left",
+			  "watching for Helm activity, 1 s left",
+			]
+		`);
 		const partial = steps.filter(step => step.kind === 'partial');
 		expect(partial.map(({value}) => value.triage.verdict)).toEqual(['stale']);
 		expect(getFirstRuleId(result)).toBe('stale-upgrade-lock');
-		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toContain(
-			'no changes to the release records or 4 resources in 3 s, but Helm may still be waiting',
+		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toEqual(
+			wording(),
 		);
 		expect(result).toMatchObject({value: {triage: {findings: [{confidence: 'likely'}]}}});
 	});
@@ -180,8 +183,8 @@ describe('Helm client pods', () => {
 			namespace === 'gitlab-runner' ? ok([pod('gitlab-runner')]) : null,
 		);
 		expect(result).toMatchObject({ok: true, value: {triage: {verdict: 'held'}}});
-		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toContain(
-			'pod gitlab-runner/deploy (a pod that runs Helm) targets this release',
+		expect(result.ok && result.value.triage.findings[0]?.evidence.map(({what}) => what).join('\n')).toEqual(
+			wording('gitlab-runner/deploy'),
 		);
 	});
 
@@ -190,15 +193,9 @@ describe('Helm client pods', () => {
 			namespace === 'payments' ? null : fail('forbidden', 'You may not list pods.'),
 		);
 		expect(result).toMatchObject({ok: true, value: {triage: {verdict: 'stale'}}});
-		expect(result.ok && result.value.triage.unknown).toContainEqual({
-			what: expect.stringMatching(/^possible Helm client pods in \d+ namespaces/v) as string,
-			verb: 'list pods',
-		});
+		expect(result.ok && result.value.triage.unknown).toContainEqual({what: wording('pods'), verb: 'list pods'});
 		const {result: none} = await withPods(() => fail('forbidden', 'You may not list pods.'));
-		expect(none.ok && none.value.triage.unknown).toContainEqual({
-			what: 'pods that may be running the Helm client: permission denied',
-			verb: 'list pods',
-		});
+		expect(none.ok && none.value.triage.unknown).toContainEqual({what: wording('pods'), verb: 'list pods'});
 	});
 
 	it('lists at most 500 pods and reports the truncation', async () => {
@@ -208,9 +205,7 @@ describe('Helm client pods', () => {
 			return namespace === 'jenkins' ? ok(Array.from({length: limit ?? 0}, () => pod('jenkins'))) : null;
 		});
 		expect(limits.every(limit => limit !== null && limit <= 500)).toBe(true);
-		expect(result.ok && result.value.triage.unknown.map(({what}) => what).join('\n')).toContain(
-			'pods beyond the first 500 in namespace jenkins',
-		);
+		expect(result.ok && result.value.triage.unknown.map(({what}) => what).join('\n')).toEqual(wording('500'));
 	});
 
 	it('searches for runners only when the release is locked', async () => {

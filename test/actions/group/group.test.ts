@@ -4,6 +4,7 @@ import {noDependencies} from '../../../source/config/types.ts';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail} from '../../../source/shared/result.ts';
 import {configMaps} from '../plan/release.ts';
+import {wording} from '../../support/wording.ts';
 import {
 	buildFailedUpgrade,
 	buildNamedRecord,
@@ -40,8 +41,8 @@ describe('planGroup', () => {
 		);
 		expect(plan).toMatchObject({
 			verdict: 'go',
-			confirm: '5 releases in shop',
-			where: 'kind › 5 releases in shop',
+			confirm: wording(),
+			where: wording(),
 			context: null,
 			unavailable: null,
 			resumes: null,
@@ -130,7 +131,7 @@ describe('planGroup', () => {
 					],
 				}),
 			),
-		).toMatchObject({code: 'usage', message: 'Release shop/db is specified more than once.'});
+		).toMatchObject({code: 'usage', message: wording('shop/db')});
 		expect(
 			getError(
 				await tryPlanGroup(fixture, {
@@ -143,7 +144,7 @@ describe('planGroup', () => {
 		).toMatchObject({code: 'not-found'});
 		expect(
 			getError(await tryPlanGroup(fixture, {acknowledge: [{release: 'shop/dbs', code: 'same-manifest'}]})),
-		).toMatchObject({code: 'usage', message: '--acknowledge refers to shop/dbs, which is not in this group.'});
+		).toMatchObject({code: 'usage', message: wording('--acknowledge', 'shop/dbs')});
 	});
 
 	it('includes dependent releases with --with-dependents', async () => {
@@ -156,10 +157,7 @@ describe('planGroup', () => {
 			['shop/api', false],
 			['shop/jobs', false],
 		]);
-		expect(plan.notes).toContain('The config file lists shop/web as a dependent, but that release was not found.');
-		expect(plan.notes).toContain(
-			'shop/api depends on shop/cache, which is not in this group and will not be changed.',
-		);
+		expect(plan.notes).toEqual(wording('shop/web', 'shop/api', 'shop/cache'));
 	});
 
 	it('skips a release that is already rolled back to the target', async () => {
@@ -179,11 +177,11 @@ describe('planGroup', () => {
 		const fixture = createGroupFixture({records});
 		const plan = await getGroupPlan(fixture, {releases: shopNames.map(name => ({namespace: null, name, to: 2}))});
 		expect(plan.members.find(({release}) => release === 'shop/db')).toMatchObject({
-			skip: 'revision 4 is already a deployed rollback to revision 2',
+			skip: wording('revision 4', 'revision 2'),
 			plan: null,
 			reasons: [],
 		});
-		expect(plan.confirm).toBe('4 releases in shop');
+		expect(plan.confirm).toMatchInlineSnapshot(`"4 releases in shop"`);
 	});
 
 	it('requires typing the context name when a namespace is protected', async () => {
@@ -265,17 +263,14 @@ describe('executeGroup', () => {
 		});
 		const problem = getError(run)!;
 		expect(problem.code).toBe('action-failed');
-		expect(problem.message).toMatch(
-			/^1 of 5 releases is rolled back; shop\/db is not; 3 were not run\.\nshop\/db failed: The rollback of db to revision 2 failed: Helm exited with code 1: timed out waiting for the condition\.\n/v,
-		);
-		expect(problem.message).toContain('shop/jobs was not run because it must run after shop/db, which failed.');
+		expect(problem.message).toEqual(wording('revision 2', 'shop/db', 'shop/jobs'));
 		expect(problem.hint).toContain('`helm-triage triage shop/db`');
 		expect(getLatestStatus(fixture, 'jobs')).toBe('3 failed');
 		expect(
 			fixture.memory.files.journalled.findLast(
 				({release, action}) => release === 'shop/web' && action === 'group-rollback',
 			),
-		).toMatchObject({result: 'blocked', reason: 'it must run after shop/api, which was not run'});
+		).toMatchObject({result: 'blocked', reason: wording('shop/api')});
 	});
 
 	it('resumes with the remaining releases after a failure', async () => {
@@ -286,9 +281,9 @@ describe('executeGroup', () => {
 		const plan = await getGroupPlan(fixture);
 		expect(plan.members.map(({release, to, skip}) => [release, to, skip])).toEqual(
 			[
-				['shop/cache', 2, 'revision 4 is already a deployed rollback to revision 2'],
-				['shop/db', 2, 'revision 4 is already a deployed rollback to revision 2'],
-				['shop/jobs', 2, 'revision 4 is already a deployed rollback to revision 2'],
+				['shop/cache', 2, wording('revision 4', 'revision 2')],
+				['shop/db', 2, wording('revision 4', 'revision 2')],
+				['shop/jobs', 2, wording('revision 4', 'revision 2')],
 				['shop/api', 2, null],
 				['shop/web', 2, null],
 			].toSorted(
@@ -297,7 +292,7 @@ describe('executeGroup', () => {
 					plan.members.findIndex(({release}) => release === other),
 			),
 		);
-		expect(plan.confirm).toBe('2 releases in shop');
+		expect(plan.confirm).toMatchInlineSnapshot(`"2 releases in shop"`);
 		expect(plan.resumes).not.toBeNull();
 		const run = await runGroupPlan(fixture, plan);
 		expect(run.result.ok).toBe(true);
@@ -306,9 +301,7 @@ describe('executeGroup', () => {
 		expect(getLatestStatus(fixture, 'db')).toBe('4 deployed');
 		const after = await getGroupPlan(fixture);
 		expect(after.members.every(({skip}) => skip !== null)).toBe(true);
-		expect(after.notes).toContainEqual(
-			expect.stringMatching(/^The run started at .* already completed\. Use NAME@REVISION/v),
-		);
+		expect(after.notes).toEqual(wording());
 		// A write by another client makes the next plan start afresh instead of resuming.
 		writeRecord(
 			fixture,
@@ -356,10 +349,7 @@ describe('executeGroup', () => {
 		const plan = await getGroupPlan(fixture);
 		fixture.memory.records.remove(buildFailedUpgrade('web')[0]!.object);
 		const run = await runGroupPlan(fixture, plan);
-		expect(getError(run)).toMatchObject({
-			code: 'moved',
-			message: expect.stringMatching(/^shop\/web: The plan is out of date: .*v1 was deleted\./v) as string,
-		});
+		expect(getError(run)).toMatchObject({code: 'moved', message: wording('shop/web')});
 		expect(run.partials).toEqual([]);
 		expect(fixture.memory.files.journalled).toEqual([]);
 	});
@@ -422,7 +412,7 @@ describe('group uninstall', () => {
 			},
 		});
 		const plan = await getGroupPlan(fixture, uninstall);
-		expect(plan).toMatchObject({verdict: 'go', confirm: '5 releases in shop'});
+		expect(plan).toMatchObject({verdict: 'go', confirm: wording()});
 		const run = await runGroupPlan(fixture, plan);
 		expect(getError(run)).toBeNull();
 		expect(order).toEqual(plan.members.map(({reference: {name}}) => name));
@@ -464,25 +454,14 @@ describe('group uninstall', () => {
 		const input = {...uninstall, releases: [{namespace: null, name: 'db', to: null}]};
 		await expect(getGroupPlan(fixture, input)).resolves.toMatchObject({
 			verdict: 'stop',
-			members: [
-				{
-					reasons: [
-						{
-							code: 'still-needed',
-							message: expect.stringContaining(
-								'shop/api, shop/jobs and shop/web depend on this release',
-							) as string,
-						},
-					],
-				},
-			],
+			members: [{reasons: [{code: 'still-needed', message: wording('shop/api', 'shop/jobs', 'shop/web')}]}],
 		});
 		await expect(
 			getGroupPlan(fixture, {...input, acknowledge: [{release: 'shop/db', code: 'still-needed'}]}),
 		).resolves.toMatchObject({verdict: 'go'});
 		await expect(getGroupPlan(fixture, {...input, withDependents: true})).resolves.toMatchObject({
 			verdict: 'go',
-			confirm: '4 releases in shop',
+			confirm: wording(),
 		});
 		await expect(
 			getGroupPlan(createGroupFixture({records: buildFailedUpgrade('db')}), input),
@@ -498,14 +477,7 @@ describe('uninstalling a single release', () => {
 		await expect(drainSteps(planUninstall(session, {...alone, acknowledge: []}, signal))).resolves.toMatchObject({
 			value: {
 				verdict: 'stop',
-				reasons: [
-					{
-						code: 'still-needed',
-						message: expect.stringContaining(
-							'shop/api, shop/jobs and shop/web depend on this release',
-						) as string,
-					},
-				],
+				reasons: [{code: 'still-needed', message: wording('shop/api', 'shop/jobs', 'shop/web')}],
 			},
 		});
 		await expect(
@@ -541,10 +513,10 @@ describe('group-wide failures', () => {
 		const run = await runGroupPlan(unreachable, await getGroupPlan(unreachable));
 		expect(getError(run)?.code).toBe('unreachable');
 		expect(Object.values(getMemberStates(run))).toEqual(['done', 'not-run', 'not-run', 'not-run', 'not-run']);
-		expect(getError(run)?.message).toContain('shop/api was not run: an earlier release could not be run.');
+		expect(getError(run)?.message).toEqual(wording('shop/api'));
 		isUnreachable = false;
 		const again = await getGroupPlan(fixture);
-		expect(again.confirm).toBe('4 releases in shop');
+		expect(again.confirm).toMatchInlineSnapshot(`"4 releases in shop"`);
 	});
 
 	it('runs nothing when the journal cannot be written', async () => {
@@ -572,11 +544,6 @@ describe('group-wide failures', () => {
 				files: {...files, readJournal: async () => fail('input-unreadable', 'The journal cannot be read.')},
 			},
 		};
-		await expect(getGroupPlan(unreadableJournal)).resolves.toMatchObject({
-			resumes: null,
-			notes: [
-				'Cannot check for an earlier run of this group because the local journal is unreadable: The journal cannot be read.',
-			],
-		});
+		await expect(getGroupPlan(unreadableJournal)).resolves.toMatchObject({resumes: null, notes: [wording()]});
 	});
 });

@@ -6,6 +6,7 @@ import type {JsonValue} from '../../../source/shared/json.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {buildManifestDocument, ownershipAnnotations, type RevisionSpec} from '../plan/release.ts';
 import {createActionFixture, getRollbackPlan, type ActionFixture} from '../rollback/setup.ts';
+import {wording} from '../../support/wording.ts';
 
 const manifest = (image: string): string =>
 	buildManifestDocument(
@@ -98,13 +99,7 @@ describe('preflight dry runs', () => {
 		});
 		expect(plan).toMatchObject({
 			verdict: 'stop',
-			reasons: [
-				{
-					code: 'may-not-write',
-					acknowledge: null,
-					message: expect.stringContaining('You lack permission to patch deployments.apps') as string,
-				},
-			],
+			reasons: [{code: 'may-not-write', acknowledge: null, message: wording('deployments.apps')}],
 		});
 	});
 
@@ -119,9 +114,7 @@ describe('preflight dry runs', () => {
 				}),
 		});
 		expect(getBlockerCodes(forbidden)).toEqual([]);
-		expect(forbidden.notes.join('\n')).toContain(
-			'Checked against built-in rules only, without a server-side dry run: Deployment.apps/shop/web (an admission webhook does not support dry runs',
-		);
+		expect(forbidden.notes.join('\n')).toEqual(wording('Deployment.apps/shop/web'));
 		const timedOut = await planWithCluster(createDeploymentFixture('csa', 'helm'), {
 			dryRunApply: async () => fail('timed-out', 'No answer within 10 s.'),
 		});
@@ -178,7 +171,7 @@ describe('preflight permission checks', () => {
 		// The earlier access checks come from triage.
 		expect(accessChecks.slice(-4)).toEqual([
 			'create secrets shop',
-			'update secrets shop',
+			wording(),
 			'delete services shop',
 			'create configmaps shop',
 		]);
@@ -229,13 +222,6 @@ describe('related workloads', () => {
 			},
 		);
 		const {reasons} = await planWithCluster(fixture, {});
-		expect(reasons).toMatchObject([
-			{
-				code: 'autoscaled',
-				message: expect.stringContaining(
-					'HorizontalPodAutoscaler busy scales this workload, which has 7 replicas. Helm will immediately reduce it to 2',
-				) as string,
-			},
-		]);
+		expect(reasons).toMatchObject([{code: 'autoscaled', message: wording('HorizontalPodAutoscaler', 'busy')}]);
 	});
 });

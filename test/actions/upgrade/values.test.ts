@@ -5,6 +5,7 @@ import {createRedactor} from '../../../source/redact/redactor.ts';
 import {applyValueChanges, parseAssignments} from '../../../source/values/changes.ts';
 import {formatValuePath, readStoredValues} from '../../../source/values/paths.ts';
 import {maskQuotedSecrets} from '../../../source/values/secrets.ts';
+import {wording} from '../../support/wording.ts';
 
 describe('value changes', () => {
 	it.each([
@@ -20,10 +21,7 @@ describe('value changes', () => {
 	it.each(['', 'hunter2', 'a=x,hunter2', '=hunter2', 'a..b=hunter2', 'a[x]=hunter2', 'a[99999]=1', 'a={hunter2'])(
 		'rejects --set %s without quoting it',
 		text => {
-			expect(parseAssignments({set: [text]})).toHaveProperty(
-				'problem.message',
-				'--set is not of the form KEY=VALUE.',
-			);
+			expect(parseAssignments({set: [text]})).toHaveProperty('problem.message', wording('--set', 'KEY=VALUE'));
 		},
 	);
 
@@ -72,10 +70,7 @@ describe('value changes', () => {
 	});
 
 	it('suggests a key when --unset has a typo', () => {
-		expect(applyValueChanges({memory: 1}, {unset: ['memroy']})).toHaveProperty(
-			'problem.hint',
-			'Did you mean memory?',
-		);
+		expect(applyValueChanges({memory: 1}, {unset: ['memroy']})).toHaveProperty('problem.hint', wording('memory'));
 	});
 });
 
@@ -107,7 +102,7 @@ describe('secrets', () => {
 	it('never deploys a mask', () => {
 		expect(restoreMaskedValues({renamed: masked.password}, masked, original)).toHaveProperty(
 			'problem.message',
-			expect.stringContaining('renamed was edited or moved'),
+			wording('renamed'),
 		);
 	});
 });

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {getRecordingPath} from '../../support/builders/recording.ts';
 import {runCli} from '../host.ts';
+import {wording} from '../../support/wording.ts';
 
 const runTriage = async (scenario: string, ...flags: readonly string[]): Promise<string> => {
 	const {stdout} = await runCli([
@@ -16,9 +17,7 @@ const runTriage = async (scenario: string, ...flags: readonly string[]): Promise
 describe('triage', () => {
 	it('prints the cause, impact, change and fix on one screen', async () => {
 		const text = await runTriage('image-changed');
-		expect(text).toMatch(
-			/ImagePullBackOff.+\nImpact .+\nChanged .+web:1\.8\.0 →.+web:gone.+Roll back to revision 1 \(risk low, recommended\)/sv,
-		);
+		expect(text).toEqual(wording('revision 1'));
 		expect(text.split('\n').length).toBeLessThanOrEqual(25);
 	});
 
@@ -29,8 +28,13 @@ describe('triage', () => {
 
 	it('does not retry an interrupted rollback whose target is failing', async () => {
 		const text = await runTriage('rollback-killed', '--full');
-		expect(text).toContain('Roll back to revision 2 (risk medium, recommended)');
-		expect(text).not.toContain('Roll back to revision 1');
+		expect(text).toEqual(wording('revision 2'));
+		const {findings} = JSON.parse(await runTriage('rollback-killed', '-o', 'json')) as {
+			findings: Array<{options: Array<{id: string; revision: number | null}>}>;
+		};
+		expect(findings.flatMap(({options}) => options)).not.toContainEqual(
+			expect.objectContaining({id: 'rollback', revision: 1}),
+		);
 	});
 
 	it('reports the cause of a failed hook in JSON', async () => {

@@ -51,11 +51,13 @@ describe('parseFlags', () => {
 	});
 
 	it('rejects a detached, empty or unknown --wait value', () => {
-		expect(() => parse('api', '--wait', 'legacy')).toThrow(
-			'The value of --wait is optional, so it must be attached with "=". Write --wait=legacy.',
+		expect(() => parse('api', '--wait', 'legacy')).toThrowErrorMatchingInlineSnapshot(
+			`[Error: The value of --wait is optional, so it must be attached with "=". Write --wait=legacy.]`,
 		);
 		expect(() => parse('api', '--wait=')).toThrow('--wait');
-		expect(() => parse('api', '--wait=ordered')).toThrow('Invalid value "ordered" for --wait.');
+		expect(() => parse('api', '--wait=ordered')).toThrowErrorMatchingInlineSnapshot(
+			`[Error: Invalid value "ordered" for --wait. Valid values: watcher, legacy.]`,
+		);
 	});
 
 	it('keeps string values unchanged', () => {

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {parseReleaseArgument} from '../../../source/cli/parse/arguments.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
+import {wording} from '../../support/wording.ts';
 
 const parse = (argument: string, namespace: string | null = null, revisions = true) =>
 	parseReleaseArgument(argument, {namespace, revisions});
@@ -21,28 +22,19 @@ describe('parseReleaseArgument', () => {
 	});
 
 	it.each(['', '/api', 'payments/', 'a/b/c', '@3'])('rejects the release name %j', argument => {
-		expect(parse(argument)).toEqual(
-			fail('usage', `Invalid release name "${argument}".`, 'Write NAME, NAMESPACE/NAME or NAME@REVISION.'),
-		);
+		expect(parse(argument)).toEqual(fail('usage', wording(`"${argument}"`), wording('NAMESPACE/NAME')));
 	});
 
 	it.each(['api@', 'api@0', 'api@x', 'api@-1', 'api@1.5', 'api@99999999999'])(
 		'rejects the revision in %s',
 		argument => {
-			expect(parse(argument)).toMatchObject({
-				ok: false,
-				problem: {code: 'usage', message: `"${argument.slice(4)}" is not a valid revision.`},
-			});
+			expect(parse(argument)).toMatchObject({ok: false, problem: {code: 'usage', message: wording()}});
 		},
 	);
 
 	it('rejects a namespace that conflicts with --namespace', () => {
 		expect(parse('payments/api', 'shop')).toEqual(
-			fail(
-				'usage',
-				'Namespace payments in "payments/api" conflicts with --namespace shop.',
-				'Specify the namespace once.',
-			),
+			fail('usage', wording('payments/api', '--namespace shop'), wording()),
 		);
 	});
 });

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {resource, service, workload} from '../../support/builders/manifests.ts';
+import {wording} from '../../support/wording.ts';
 import {condition, container, diagnose, listCodes, run, waiting, warning} from './situation.ts';
 
 const web = workload();
@@ -18,7 +19,7 @@ describe('headlines', () => {
 		['FailedPostStartHook', '', crashed('', 137)],
 	])('quote the reason in a %s event', async (reason, prefix, pod) => {
 		const {findings} = await diagnose({live: [...run(web, pod), warning(reason, `${prefix}out of widgets`)]});
-		expect(findings[0]?.title).toMatch(/(?:\)|probe): out of widgets\.$/v);
+		expect(findings[0]?.title).toEqual(wording('widgets'));
 	});
 
 	it.each(['', 'server-side apply failed for object shop/web apps/v1, Kind=Deployment: '])(
@@ -31,18 +32,18 @@ describe('headlines', () => {
 
 	it.each([
 		[
-			'value config.file must be a map',
+			'config.file',
 			`template: web/templates/a.yaml:6:16: executing "a" at <.Values.config.file.enabled>: can't evaluate field enabled in type interface {}`,
 		],
 		[
-			'belongs to release staging/web',
+			'staging/web',
 			'ClusterRole "web" in namespace "" exists and cannot be imported into the current release: ' +
 				'invalid ownership metadata; annotation validation error: ' +
 				'key "meta.helm.sh/release-namespace" must equal "shop": current value is "staging"',
 		],
-	])('say: %s', async (expected, error) => {
+	])('name %s', async (expected, error) => {
 		const {findings} = await diagnose({live: run(web), revisions: failWith(error)});
-		expect(findings[0]?.title).toContain(expected);
+		expect(findings[0]?.title).toEqual(wording(expected));
 		expect(findings[0]?.recommended).toBe('upgrade');
 	});
 
@@ -130,26 +131,29 @@ describe('ignored values', () => {
 	it.each([
 		[
 			3,
-			'Set engine.startupProbe.failureThreshold instead',
+			wording('engine.startupProbe.failureThreshold'),
 			'{{ .Values.engine.startupProbe.failureThreshold }}{{ range .Values.engine.models }}{{ .name }}{{ end }}',
 		],
-		[90, 'Allow more time', '{{ range .Values.engine.models }}{{ .startupProbe.failureThreshold }}{{ end }}'],
-	])('a probe that was given threshold 90 and has %i leads to: %s', async (failureThreshold, expected, template) => {
-		const {recommended} = await diagnose({
-			live: [
-				...run(workload({container: {startupProbe: {failureThreshold}}}), crashed('', 137)),
-				warning('Unhealthy', 'Startup probe failed: connection refused'),
-			],
-			revisions: [
-				{
-					template,
-					chartValues: {engine: {startupProbe: {failureThreshold: 3}}},
-					config: {engine: {models: [{startupProbe: {failureThreshold: 90}}]}},
-				},
-			],
-		});
-		expect(recommended?.title).toContain(expected);
-	});
+		[90, wording(), '{{ range .Values.engine.models }}{{ .startupProbe.failureThreshold }}{{ end }}'],
+	])(
+		'are considered for a probe that was given threshold 90 and has %i',
+		async (failureThreshold, expected, template) => {
+			const {recommended} = await diagnose({
+				live: [
+					...run(workload({container: {startupProbe: {failureThreshold}}}), crashed('', 137)),
+					warning('Unhealthy', 'Startup probe failed: connection refused'),
+				],
+				revisions: [
+					{
+						template,
+						chartValues: {engine: {startupProbe: {failureThreshold: 3}}},
+						config: {engine: {models: [{startupProbe: {failureThreshold: 90}}]}},
+					},
+				],
+			});
+			expect(recommended?.title).toEqual(expected);
+		},
+	);
 
 	it('are not reported if the stored templates read neither spelling', async () => {
 		const revisions = [{chartValues: {db: {host: 'a'}}, config: {db: {hosts: 'other'}}}];

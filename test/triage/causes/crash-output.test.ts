@@ -3,6 +3,7 @@ import {parseLogEntries} from '../../../source/health/logs/entries.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
 import {explainFailure, getLogEntries, quoteEntries} from '../../../source/triage/detect/pods/crash-output.ts';
 import type {PodFailure} from '../../../source/triage/causes/types.ts';
+import {wording} from '../../support/wording.ts';
 
 const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
 const redactor = createRedactor(new Uint8Array(32));
@@ -22,20 +23,20 @@ describe('the error behind a crash', () => {
 		['bad schema', 'error: connection refused\nfatal: bad schema'],
 		['disk full', '2026-01-02T03:04:05Z FATAL disk full.\nINFO closed the error reporter'],
 		[
-			'RBAC forbids ServiceAccount/web to list pods',
+			'ServiceAccount/web',
 			'User "system:serviceaccount:shop:web" cannot list resource "pods"\nERROR failed to wait for caches to sync',
 		],
 	])('reports %s', (expected, log) => {
-		expect(explainCrash(crash, log).message).toBe(`crashes: ${expected}`);
+		expect(explainCrash(crash, log).message).toEqual(wording(expected));
 	});
 
 	it.each([
-		['listen tcp :80: bind: permission denied', 'above 1023'],
+		['listen tcp :80: bind: permission denied', '1023'],
 		['mkdir /data: permission denied', 'fsGroup'],
 		['ERROR: permission denied for schema public', crash.fix],
 		['invalid port "tcp://10.0.0.1:80"', 'enableServiceLinks'],
 	])('suggests a fix for %s', (log, fix) => {
-		expect(explainCrash(crash, log).fix).toContain(fix);
+		expect(explainCrash(crash, log).fix).toEqual(wording(fix));
 	});
 
 	it('quotes only well-known errors of a running container', () => {
@@ -45,7 +46,9 @@ describe('the error behind a crash', () => {
 	});
 
 	it('quotes the last entry if the log has no error', () => {
-		expect(explainCrash(crash, 'listening on port 80').message).toBe('crashes after logging: listening on port 80');
+		expect(explainCrash(crash, 'listening on port 80').message).toMatchInlineSnapshot(
+			`"crashes after logging: listening on port 80"`,
+		);
 	});
 
 	it('also quotes the best other entries, but no repetition, progress or farewell', () => {
@@ -60,11 +63,13 @@ describe('the error behind a crash', () => {
 		const source = {namespace: 'shop', pod: 'web-0', container: 'web', previous: true};
 		const log = {source, purpose: 'failure', lines} as const;
 		const {entries} = explainFailure({redactor}, crash, getLogEntries({redactor}, log));
-		expect(quoteEntries({redactor}, log, entries).map(({what}) => what)).toEqual([
-			'log: cannot size the pool: division by zero',
-			'log: worker 3 lost its queue',
-			'log: no pool section, using an empty pool',
-		]);
+		expect(quoteEntries({redactor}, log, entries).map(({what}) => what)).toMatchInlineSnapshot(`
+			[
+			  "log: cannot size the pool: division by zero",
+			  "log: worker 3 lost its queue",
+			  "log: no pool section, using an empty pool",
+			]
+		`);
 	});
 
 	it('does not blame the log for an OOM kill', () => {

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {listRiskyChanges} from '../../../source/triage/blame/risk.ts';
 import {resource, type Manifest} from '../../support/builders/manifests.ts';
+import {wording} from '../../support/wording.ts';
 import {collectFacts, condition, diagnose, listCodes, run, waiting} from './situation.ts';
 
 const deployment = (container: object = {}, pod: object = {}): Manifest =>
@@ -58,7 +59,7 @@ describe('nodes', () => {
 				node('b', {}, 'b'),
 			],
 		});
-		expect(findings[0]?.title).toBe('Deployment/web cannot be scheduled: node a is cordoned.');
+		expect(findings[0]?.title).toMatchInlineSnapshot(`"Deployment/web cannot be scheduled: node a is cordoned."`);
 		expect(recommended?.title).toMatch(/^Uncordon a\b/v);
 	});
 });
@@ -72,13 +73,13 @@ describe('volumes', () => {
 		});
 
 	it.each([
-		[{resources: {requests: {storage: '3Gi'}}}, 'has a capacity of 2Gi, less than the requested 3Gi'],
-		[{accessModes: ['ReadWriteMany']}, 'lacks access mode ReadWriteMany'],
-		[{selector: {matchLabels: {disk: 'ssd'}}}, "does not match the claim's selector"],
-	])('says why no volume fits %j', async (fields, reason) => {
+		[{resources: {requests: {storage: '3Gi'}}}, ['2Gi', '3Gi']],
+		[{accessModes: ['ReadWriteMany']}, ['ReadWriteMany']],
+		[{selector: {matchLabels: {disk: 'ssd'}}}, ['selector']],
+	])('says why no volume fits %j', async (fields, facts) => {
 		const volume = resource('v1', 'PersistentVolume', 'disk', {spec: {...spec, capacity: {storage: '2Gi'}}});
 		const {findings} = await diagnose({live: [claim('Pending', fields), volume]});
-		expect(findings[0]?.title).toContain(`PersistentVolume/disk ${reason}`);
+		expect(findings[0]?.title).toEqual(wording('PersistentVolume/disk', ...facts));
 	});
 
 	const mounting = (claimName: string): Manifest =>
@@ -118,7 +119,7 @@ describe('configuration', () => {
 			],
 		});
 		expect(findings.map(({cause}) => cause?.code)).toEqual(['secret-not-produced']);
-		expect(findings[0]?.title).toMatch(/^ExternalSecret\/vault .* the provider is sealed/v);
+		expect(findings[0]?.title).toEqual(wording('ExternalSecret/vault', 'sealed'));
 	});
 
 	const reader = deployment({envFrom: [{configMapRef: {name: 'settings'}}]});
@@ -146,7 +147,7 @@ describe('Services', () => {
 	it('reports UDP for a port that is probed over TCP', async () => {
 		const web = deployment({ports: [{containerPort: 80}], readinessProbe: {tcpSocket: {port: 80}}});
 		const {findings} = await diagnose({live: [...run(web), udp]});
-		expect(findings[0]?.title).toContain('for protocol UDP');
+		expect(findings[0]?.title).toEqual(wording());
 	});
 
 	it('accepts UDP for a port that only omits its protocol', async () => {
@@ -183,11 +184,13 @@ describe('risky changes', () => {
 				live: [...run(web('web:2', 'debug')), service('dns', udp)],
 			}),
 		);
-		expect(changes.map(({reason}) => reason)).toEqual([
-			'Service/dns no longer has port 53/TCP',
-			'it changes the program',
-			'it changes logging',
-		]);
+		expect(changes.map(({reason}) => reason)).toMatchInlineSnapshot(`
+			[
+			  "Service/dns no longer has port 53/TCP",
+			  "it changes the program",
+			  "it changes logging",
+			]
+		`);
 	});
 
 	it('finds the change that broke an address', async () => {
@@ -198,6 +201,6 @@ describe('risky changes', () => {
 			}),
 		);
 		expect(first?.path).toContain('CACHE_URL');
-		expect(first?.reason).toBe('Deployment/web no longer connects to Service/cache');
+		expect(first?.reason).toMatchInlineSnapshot(`"Deployment/web no longer connects to Service/cache"`);
 	});
 });

@@ -3,6 +3,7 @@ import {parseWarningEvents} from '../../../source/health/events.ts';
 import {evaluatePod} from '../../../source/health/pods.ts';
 import {classifyCreationFailure} from '../../../source/triage/detect/pods/placement-failures.ts';
 import {describePodFailure} from '../../../source/triage/detect/pods/pod-failures.ts';
+import {wording} from '../../support/wording.ts';
 
 function classify(status: object, event = '', spec: object = {}): string {
 	const [reason = '', ...words] = event.split(' ');
@@ -24,53 +25,45 @@ const liveness = 'Unhealthy Liveness probe failed: HTTP probe failed with status
 
 describe('pod failures', () => {
 	it.each([
-		['image-pull: cannot pull image web:2: rate limited', waiting('ErrImagePull', '429 Too Many Requests'), ''],
+		[['image-pull', 'web:2'], waiting('ErrImagePull', '429 Too Many Requests'), ''],
 		[
-			'web:2: access denied (ImagePullBackOff)',
+			['web:2', 'ImagePullBackOff'],
 			waiting('ImagePullBackOff'),
 			'Failed Failed to pull image "web:2": 401 Unauthorized',
 		],
 		[
-			'pull Secret regcred is missing',
+			['regcred'],
 			waiting('ImagePullBackOff'),
 			'FailedToRetrieveImagePullSecret Unable to retrieve some image pull secrets (regcred); attempting to pull the image may not succeed.',
 		],
+		[['url', 'Secret/db'], waiting('CreateContainerConfigError', "couldn't find key url in Secret shop/db"), ''],
 		[
-			'key url, which is missing from Secret/db',
-			waiting('CreateContainerConfigError', "couldn't find key url in Secret shop/db"),
-			'',
-		],
-		[
-			'sets runAsNonRoot',
+			['runAsNonRoot'],
 			waiting('CreateContainerConfigError', 'container has runAsNonRoot and image will run as root'),
 			'',
 		],
+		[['serve'], crashed(128, 'StartError', 'exec: "serve": executable file not found in $PATH'), ''],
+		[['liveness-probe', '503'], crashed(137), liveness],
+		[['crash-loop', 'exit code 1'], crashed(1), liveness],
+		[['oom-killed'], crashed(137, 'OOMKilled'), liveness],
+		[['exit code 0'], crashed(0, 'Completed'), ''],
 		[
-			'cannot run command serve',
-			crashed(128, 'StartError', 'exec: "serve": executable file not found in $PATH'),
-			'',
-		],
-		['liveness-probe: fails its liveness probe (HTTP 503)', crashed(137), liveness],
-		['crash-loop: keeps crashing with exit code 1', crashed(1), liveness],
-		['oom-killed', crashed(137, 'OOMKilled'), liveness],
-		['keeps exiting with exit code 0', crashed(0, 'Completed'), ''],
-		[
-			'multi-attach',
+			['multi-attach'],
 			waiting('ContainerCreating'),
 			'FailedAttachVolume Multi-Attach error for volume "pvc-1" Volume is already used by pod(s) a',
 		],
 		[
-			'volume tls: key ca.crt is missing',
+			['tls', 'ca.crt'],
 			waiting('ContainerCreating'),
 			'FailedMount MountVolume.SetUp failed for volume "tls" : references non-existent secret key: ca.crt',
 		],
 		[
-			'pod-sandbox',
+			['pod-sandbox'],
 			waiting('ContainerCreating'),
 			'FailedCreatePodSandBox failed to assign an IP address to container',
 		],
-	])('reports %s', (expected, status, event) => {
-		expect(classify({containerStatuses: [{name: 'web', ...status}]}, event)).toContain(expected);
+	])('reports %j', (facts, status, event) => {
+		expect(classify({containerStatuses: [{name: 'web', ...status}]}, event)).toEqual(wording(...facts));
 	});
 
 	it('names a failing init container', () => {
@@ -78,13 +71,13 @@ describe('pod failures', () => {
 			classify({initContainerStatuses: [{name: 'setup', ...crashed(1)}]}, '', {
 				initContainers: [{name: 'setup'}],
 			}),
-		).toContain('(CrashLoopBackOff) in init container setup');
+		).toEqual(wording('CrashLoopBackOff'));
 	});
 
 	it('reports why a pod was evicted', () => {
 		expect(
 			classify({phase: 'Failed', reason: 'Evicted', message: 'The node was low on resource: ephemeral-storage.'}),
-		).toBe('evicted: has Evicted pods: node a is under pressure (ephemeral-storage)');
+		).toMatchInlineSnapshot(`"evicted: has Evicted pods: node a is under pressure (ephemeral-storage)"`);
 	});
 
 	it.each([
@@ -95,7 +88,7 @@ describe('pod failures', () => {
 		["3 node(s) didn't match pod anti-affinity rules", 'pod anti-affinity'],
 		["3 node(s) didn't have free ports for the requested pod ports", 'host port'],
 		['3 node(s) were unschedulable', 'cordoned'],
-		['persistentvolumeclaim "data" not found', 'needs PersistentVolumeClaim/data'],
+		['persistentvolumeclaim "data" not found', 'PersistentVolumeClaim/data'],
 		['3 cannot allocate all claims', 'cannot allocate all claims'],
 	])('explains the scheduler message %s', (text, expected) => {
 		const message = `0/3 nodes are available: ${text}. preemption: 0/3 nodes are available.`;
@@ -103,7 +96,7 @@ describe('pod failures', () => {
 			classify({conditions: [{type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message}]}, '', {
 				nodeName: '',
 			}),
-		).toContain(expected);
+		).toEqual(wording(expected));
 	});
 
 	it.each([

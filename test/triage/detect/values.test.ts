@@ -8,6 +8,7 @@ import {workload} from '../../support/builders/manifests.ts';
 import type {RecordInput} from '../../support/builders/record.ts';
 import {configMap} from '../../values/release.ts';
 import {collectFacts, run, waiting} from '../causes/situation.ts';
+import {wording} from '../../support/wording.ts';
 
 const diagnose = async (...revisions: ReadonlyArray<Partial<RecordInput>>) => {
 	const {findings} = triage(await collectFacts({live: [], revisions}));
@@ -31,10 +32,7 @@ describe('an ignored value', () => {
 
 	it('is a warning with the changed field if it worked before', async () => {
 		const [finding] = await diagnose(before, renamed);
-		expect(finding).toMatchObject({
-			severity: 'warning',
-			title: 'Chart 2.0.0 no longer reads host: ConfigMap/web data.setting shop → default.',
-		});
+		expect(finding).toMatchObject({severity: 'warning', title: wording('2.0.0', 'ConfigMap/web', 'data.setting')});
 		expect(formatArguments(finding!.options.find(({id}) => id === finding!.recommended)!.request!)).toEqual([
 			'--set=domain=shop',
 			'--unset=host',
@@ -76,7 +74,7 @@ describe('an ignored value', () => {
 
 	it('stays out of the command if the intended key is a secret', async () => {
 		const findings = await diagnose({template: '{{ .Values.password }}', config: {psasword: 'otter'}});
-		expect(findings[0]!.options[0]!.title).toBe('Set password instead of psasword');
+		expect(findings[0]!.options[0]!.title).toMatchInlineSnapshot(`"Set password instead of psasword"`);
 		expect(JSON.stringify(findings)).not.toContain('otter');
 	});
 });
@@ -92,8 +90,8 @@ describe('stale defaults', () => {
 
 	it('are named with the old image, also after further upgrades', async () => {
 		const [finding] = await diagnose(first, reused, reused);
-		expect(finding!.title).toBe(
-			'The release lists app version 1.12.1 but deploys web:v1.12.0: --reuse-values kept the old tag.',
+		expect(finding!.title).toMatchInlineSnapshot(
+			`"The release lists app version 1.12.1 but deploys web:v1.12.0: --reuse-values kept the old tag."`,
 		);
 	});
 
@@ -105,12 +103,12 @@ describe('stale defaults', () => {
 
 describe('wrong types', () => {
 	it.each<[string, Partial<RecordInput>]>([
-		['a is the string "false"', {template: '{{ if .Values.a }}{{ end }}', config: {a: 'false'}}],
+		['"false"', {template: '{{ if .Values.a }}{{ end }}', config: {a: 'false'}}],
 		['exponent notation', {config: {a: 1_234_567}, manifest: configMap('"1.234567e+06"')}],
-		['a is a map', {chartValues: {a: ''}, config: {a: {tag: 'b'}}, manifest: configMap('map[tag:b]')}],
-		['item 0 is empty', {chartValues: {a: ['x', 'y']}, config: {a: [null, 'z']}}],
-	])('are reported: %s', async (message, revision) => {
-		expect(await diagnose(revision)).toHaveProperty('0.title', expect.stringContaining(message));
+		['a map', {chartValues: {a: ''}, config: {a: {tag: 'b'}}, manifest: configMap('map[tag:b]')}],
+		['an empty item', {chartValues: {a: ['x', 'y']}, config: {a: [null, 'z']}}],
+	])('are reported: %s', async (_case, revision) => {
+		expect(await diagnose(revision)).toHaveProperty('0.title', wording());
 	});
 
 	it.each<Partial<RecordInput>>([

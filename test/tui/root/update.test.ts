@@ -6,6 +6,7 @@ import {updateRoot} from '../../../source/tui/root/update.ts';
 import type {EffectEvent, RuntimeCommand} from '../../../source/tui/state/effect.ts';
 import type {UiSettings} from '../../../source/tui/state/environment.ts';
 import {getCommandKey} from '../../support/ui/keys.ts';
+import {wording} from '../../support/wording.ts';
 import {createReleaseList, createReleaseRow} from './rows.ts';
 
 const settings: UiSettings = {
@@ -209,9 +210,7 @@ describe('modals', () => {
 describe('read-only session', () => {
 	it('disables every dangerous key with a reason', () => {
 		const dangerous = getActiveBindings(createLoadedState({readOnly: true})).filter(({danger}) => danger);
-		expect(new Set(dangerous.map(({unavailable}) => unavailable))).toEqual(
-			new Set(['this session was started with --read-only']),
-		);
+		expect([...new Set(dangerous.map(({unavailable}) => unavailable))]).toEqual([wording('--read-only')]);
 		expect(press(createLoadedState({readOnly: true}), 'rollback').state.screens).toHaveLength(1);
 	});
 
@@ -233,7 +232,9 @@ describe('server-side drift check', () => {
 
 	it('is disabled with a reason when reading files', () => {
 		const {state} = press(onDrift('folder'), 'server');
-		expect(state.flash?.text).toBe('Unavailable: there is no API server when viewing local files.');
+		expect(state.flash?.text).toMatchInlineSnapshot(
+			`"Unavailable: there is no API server when viewing local files."`,
+		);
 		expect(getTopScreen(state).state).toMatchObject({kind: 'release', tab: 'drift', comparison: {server: false}});
 	});
 });

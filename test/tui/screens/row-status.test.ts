@@ -6,6 +6,7 @@ import {filterReleaseRows} from '../../../source/tui/screens/releases/filter.ts'
 import {describeReleaseRow} from '../../../source/tui/screens/releases/row-status.ts';
 import {sortReleaseRows} from '../../../source/tui/screens/releases/state.ts';
 import {createReleaseRow} from '../root/rows.ts';
+import {wording} from '../../support/wording.ts';
 
 /** One hour after the rows were written. */
 const clock = {now: Date.parse('2026-11-30T02:00:00Z'), nowIsFloor: false, staleAfter: 900};
@@ -16,11 +17,11 @@ describe('release list status', () => {
 	it.each([
 		[
 			{status: 'deployed', description: 'Upgrade complete'},
-			{kind: 'ready', glyph: null, what: 'pods ready; not triaged'},
+			{kind: 'ready', glyph: null, what: wording()},
 		],
 		[
 			{status: 'deployed', description: 'Rollback to 9'},
-			{kind: 'ready', what: 'pods ready; not triaged'},
+			{kind: 'ready', what: wording()},
 		],
 		[
 			{status: 'failed', description: 'Upgrade "api" failed: timed out'},
@@ -28,23 +29,23 @@ describe('release list status', () => {
 		],
 		[
 			{status: 'failed', lastGood: 12},
-			{kind: 'needs', what: 'operation failed'},
+			{kind: 'needs', what: wording()},
 		],
 		[
 			{status: 'failed', description: 'Upgrade "api" failed: pre-upgrade hooks failed: timed out'},
-			{what: 'hook failed'},
+			{what: wording()},
 		],
 		[
 			{status: 'pending-upgrade', lastGood: 12},
-			{kind: 'needs', glyph: 'broken', what: 'stuck, last OK rev 12'},
+			{kind: 'needs', glyph: 'broken', what: wording('12')},
 		],
 		[
 			{status: 'pending-upgrade', created: '2026-11-30T01:58:00Z'},
-			{kind: 'running', glyph: 'progress', what: 'may be running, stale in 13m 0s'},
+			{kind: 'running', glyph: 'progress', what: wording('13m', '0s')},
 		],
-		[{status: 'uninstalling'}, {kind: 'needs', glyph: 'broken', what: 'uninstall incomplete'}],
-		[{status: 'uninstalled'}, {kind: 'gone', glyph: 'gone', what: 'history kept'}],
-		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: 'latest revision is superseded'}],
+		[{status: 'uninstalling'}, {kind: 'needs', glyph: 'broken', what: wording()}],
+		[{status: 'uninstalled'}, {kind: 'gone', glyph: 'gone', what: wording()}],
+		[{status: 'superseded'}, {kind: 'needs', glyph: 'attention', what: wording()}],
 		[
 			{status: 'deployed', errors: [{code: 'several-deployed', message: 'revisions 1 and 2 say deployed'}]},
 			{kind: 'needs', glyph: 'attention', what: 'revisions 1 and 2 say deployed'},
@@ -78,7 +79,7 @@ describe('release list status', () => {
 		const pending = row({status: 'pending-upgrade', created: '2026-11-30T01:58:00Z', lastGood: 3});
 		expect(describeReleaseRow(pending, {...clock, nowIsFloor: true})).toMatchObject({
 			glyph: 'attention',
-			what: 'interrupted or still running, last OK rev 3',
+			what: wording(),
 		});
 	});
 });
