@@ -11,7 +11,7 @@ import process from 'node:process';
 import {parseArgs} from 'node:util';
 import {recordSeed} from './faults/record.ts';
 import {readRuns} from './faults/runs.ts';
-import {formatOutcome, formatScore, isMiss, scoreRun, type Outcome} from './faults/score.ts';
+import type {Outcome} from './faults/score.ts';
 
 const {
 	values: {record, recoveries, parallel},
@@ -24,15 +24,22 @@ const {
 		parallel: {type: 'string', default: '12'},
 	},
 });
-const cache = process.env['XDG_CACHE_HOME'] ?? path.join(os.homedir(), '.cache');
+const cache = path.join(process.env['XDG_CACHE_HOME'] ?? path.join(os.homedir(), '.cache'), 'helm-triage');
 const folder =
-	seed === undefined
-		? path.join(import.meta.dirname, '../fixtures/faults')
-		: path.join(cache, 'helm-triage/faults', seed);
+	seed === undefined ? path.join(import.meta.dirname, '../fixtures/faults') : path.join(cache, 'faults', seed);
 
 if (seed !== undefined && record !== undefined) {
-	await recordSeed({seed, folder, count: Number(record), recoveries: Number(recoveries), parallel: Number(parallel)});
+	await recordSeed({
+		seed,
+		cache,
+		folder,
+		count: Number(record),
+		recoveries: Number(recoveries),
+		parallel: Number(parallel),
+	});
 } else {
+	// Imported only here, so that recording does not load the diagnosis.
+	const {formatOutcome, formatScore, isMiss, scoreRun} = await import('./faults/score.ts');
 	const outcomes: Outcome[] = [];
 	for (const run of readRuns(folder)) {
 		outcomes.push(await scoreRun(run));

@@ -15,10 +15,14 @@ export type Application = {
 	readonly releases: Readonly<Record<string, readonly Resource[]>>;
 };
 
-const readManifest = (release: string): readonly Resource[] =>
-	parseAllDocuments(readFileSync(path.join(import.meta.dirname, `applications/${release}.yaml`), 'utf8')).map(
-		document => document.toJS() as Resource,
-	);
+/** Drops empty documents and null fields, which a mutation could remove without changing anything. */
+export const parseManifest = (text: string): readonly Resource[] =>
+	parseAllDocuments(text)
+		.filter(document => document.toJS() !== null)
+		.map(document => document.toJS({reviver: (_key, value) => value ?? undefined}) as Resource);
+
+export const readManifest = (release: string): readonly Resource[] =>
+	parseManifest(readFileSync(path.join(import.meta.dirname, `applications/${release}.yaml`), 'utf8'));
 
 export const applications: readonly Application[] = [['shop'], ['sessions'], ['broker', 'reports']].map(releases => ({
 	name: releases.at(-1)!,
@@ -36,6 +40,8 @@ export function encodeSecret({stringData, ...resource}: Resource): Resource {
 		: resource;
 }
 
+export const checksumPath = ['spec', 'template', 'metadata', 'annotations', 'checksum/config'];
+
 /** Like most charts, restarts a workload when a ConfigMap or Secret that it names changes. */
 function addChecksum(resource: Resource, all: readonly Resource[]): Resource {
 	const template = lookupField(resource, ['spec', 'template', 'spec']);
@@ -51,7 +57,7 @@ function addChecksum(resource: Resource, all: readonly Resource[]): Resource {
 		.filter(({kind, metadata}) => ['ConfigMap', 'Secret'].includes(kind) && names.has(metadata.name))
 		.map(({data, stringData}) => data ?? stringData);
 	const checksum = createHash('sha256').update(JSON.stringify(contents)).digest('hex');
-	return setAt(resource, ['spec', 'template', 'metadata', 'annotations', 'checksum/config'], checksum);
+	return setAt(resource, checksumPath, checksum);
 }
 
 export const renderManifest = (resources: readonly Resource[], namespace: string): readonly Resource[] =>

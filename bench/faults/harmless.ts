@@ -10,10 +10,14 @@ const tunedLines: Readonly<Record<string, string>> = {
 	'page_size = 20': 'page_size = 50',
 	'tcp-keepalive 300': 'tcp-keepalive 120',
 	'"keepSeconds": 60,': '"keepSeconds": 90,',
+	'timeout client 60s': 'timeout client 90s',
+	'"lame_duck_duration": "30s",': '"lame_duck_duration": "45s",',
 };
 
 function listPodChanges(workload: Resource, resource: number, {pick}: Random): readonly Edit[] {
-	const variables = lookupField(workload, [...container, 'env'])!.value as readonly unknown[];
+	const image = lookupField(workload, [...container, 'image'])!.value as string;
+	const variables = (lookupField(workload, [...container, 'env'])?.value ?? []) as ReadonlyArray<{name: string}>;
+	const hasBuild = variables[0]?.name === 'BUILD';
 	const variable = pick([
 		{name: 'LOG_LEVEL', value: 'debug'},
 		{name: 'TZ', value: 'UTC'},
@@ -21,8 +25,8 @@ function listPodChanges(workload: Resource, resource: number, {pick}: Random): r
 		{name: 'SHUTDOWN_TIMEOUT', value: '20'},
 	]);
 	return [
-		{path: [...container, 'image'], value: 'registry.test/apps:2'},
-		{path: [...container, 'env', 0, 'value'], value: 'b2041'},
+		{path: [...container, 'image'], value: image.replace(/:1$/v, ':2')},
+		...(hasBuild ? [{path: [...container, 'env', 0, 'value'], value: 'b2041'}] : []),
 		{path: [...container, 'env', variables.length], value: variable},
 		{path: [...container, 'resources', 'limits', 'memory'], value: pick(['60Mi', '128Mi'])},
 		{path: [...container, 'resources', 'requests', 'cpu'], value: '8m'},

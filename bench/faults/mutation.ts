@@ -1,9 +1,10 @@
-/** Draws the upgrade for a seed, and describes what it breaks. */
+/** Draws the changes for a seed, and describes what it breaks. */
 import {getDocumentGroupKind} from '../../source/diff/documents.ts';
 import {compareValues} from '../../source/diff/values.ts';
 import {splitManifest} from '../../source/manifest/split.ts';
 import {formatFieldPath, lookupField} from '../../source/shared/field-path.ts';
 import {encodeSecret, type Application} from './applications.ts';
+import {findMutatedRelease, isManual, type Delivery} from './delivery.ts';
 import {drawHarmlessChanges} from './harmless.ts';
 import {operators} from './operators.ts';
 import {createRandom} from './random.ts';
@@ -12,6 +13,7 @@ import {applyEdits, type Edit, type Resource} from './resources.ts';
 /** The known cause. */
 export type Mutation = {
 	readonly operator: string;
+	readonly delivery: Delivery;
 	readonly release: string;
 	readonly kind: string;
 	/** A renamed resource has two. */
@@ -23,7 +25,14 @@ export type Mutation = {
 	readonly description: string;
 };
 
-export type Upgrade = {readonly mutation: Mutation; readonly manifest: readonly Resource[]};
+export type Draw = {
+	readonly mutation: Mutation;
+	readonly edits: readonly Edit[];
+	/** With the harmless changes only. */
+	readonly routineManifest: readonly Resource[];
+	/** With the harmless changes and the mutation. */
+	readonly manifest: readonly Resource[];
+};
 
 function listChangedPaths(before: Resource, after: Resource | undefined): readonly string[] {
 	if (after?.metadata.name !== before.metadata.name) {
@@ -43,14 +52,20 @@ function describeEdit(resource: Resource, {path, line, value}: Edit): string {
 	return path.length === 0 ? 'removed' : `${formatFieldPath(path)} ${transition}`;
 }
 
-/** Every operator is equally likely, and then every place where it applies. A release is drawn by its size. */
-export function drawUpgrade({releases}: Application, seed: string): Upgrade {
+/** A live resource cannot be renamed, and a hook has already run. */
+const isEditable = (manifest: readonly Resource[], {resource, path}: Edit): boolean =>
+	path.join('.') !== 'metadata.name' &&
+	lookupField(manifest[resource]!, ['metadata', 'annotations', 'helm.sh/hook']) === null;
+
+/** Every operator is equally likely, and then every place where it applies. */
+export function drawChanges(application: Application, delivery: Delivery, seed: string): Draw {
 	const random = createRandom(seed);
-	const release = random.pick(Object.entries(releases).flatMap(([name, resources]) => resources.map(() => name)));
-	const manifest = releases[release]!;
+	const release = findMutatedRelease(application, delivery)!;
+	const manifest = application.releases[release]!;
+	const isPossible = (edits: readonly Edit[]): boolean => !isManual(delivery) || isEditable(manifest, edits[0]!);
 	const [operator, candidates] = random.pick(
 		Object.entries(operators)
-			.map(([name, list]) => [name, list(manifest, random)] as const)
+			.map(([name, list]) => [name, list(manifest, random).filter(edits => isPossible(edits))] as const)
 			.filter(([, mutations]) => mutations.length > 0),
 	);
 	const edits = random.pick(candidates);
@@ -60,10 +75,13 @@ export function drawUpgrade({releases}: Application, seed: string): Upgrade {
 	const after = path.length === 0 ? undefined : applyEdits(manifest, edits)[resource];
 	const sharesFile = harmless.some(edit => edit.resource === resource && edit.path.join('.') === path.join('.'));
 	return {
+		edits,
+		routineManifest: applyEdits(manifest, harmless),
 		// The mutation comes last, because a removal shifts the positions after it.
 		manifest: applyEdits(manifest, [...harmless, ...edits]),
 		mutation: {
 			operator,
+			delivery,
 			release,
 			kind: before.kind,
 			names: [...new Set([before.metadata.name, (after ?? before).metadata.name])],

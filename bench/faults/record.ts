@@ -7,13 +7,16 @@ import {clientTools, ensureTools} from '../../test/cluster/harness/tools.ts';
 import {openTrial} from '../../test/cluster/harness/trial.ts';
 import {openApi} from '../../test/node/harness/api.ts';
 import {openNode} from '../../test/node/harness/start.ts';
-import {applications} from './applications.ts';
+import {applications as ownApplications, type Application} from './applications.ts';
 import {startJudge} from './judge.ts';
+import {preparePublicCharts} from './public-charts.ts';
 import {getRunFile, readRuns, type Run} from './runs.ts';
 import {followRecommendation, install, mutate, type Context} from './trial.ts';
 
 type RecordOptions = {
 	readonly seed: string;
+	/** The project's cache, which has the public charts and the node's images. */
+	readonly cache: string;
 	readonly folder: string;
 	readonly count: number;
 	/** In how many broken runs the recommended command is run. */
@@ -28,6 +31,7 @@ const log = (line: string): void => {
 async function recordMissing(
 	shared: Pick<Context, 'api' | 'judge' | 'tools'>,
 	kubeconfig: string,
+	applications: readonly Application[],
 	{seed, folder, count, recoveries, parallel}: RecordOptions,
 ): Promise<void> {
 	const recorded = readRuns(folder);
@@ -70,11 +74,12 @@ export async function recordSeed(options: RecordOptions): Promise<void> {
 		path.join(options.folder, '../discovery.json'),
 	);
 	const tools = await ensureTools(log, clientTools);
+	const applications = [...ownApplications, ...(await preparePublicCharts(options.cache, tools.helm4))];
 	const node = await openNode();
 	const api = await openApi(node.kubeconfig);
 	const trial = await openTrial(tools, node.kubeconfig);
 	try {
-		await recordMissing({api, tools, judge: await startJudge(api, trial)}, node.kubeconfig, options);
+		await recordMissing({api, tools, judge: await startJudge(api, trial)}, node.kubeconfig, applications, options);
 	} finally {
 		await trial.end();
 		await node.stop();

@@ -10,8 +10,10 @@ import {writeChart} from '../../test/node/harness/applications.ts';
 import {writeScenario} from '../../test/node/harness/record.ts';
 import {openShell} from '../../test/node/harness/shell.ts';
 import {renderManifest, type Application} from './applications.ts';
+import {drawDelivery, isManual} from './delivery.ts';
 import {programs, type Judge} from './judge.ts';
-import {drawUpgrade, type Upgrade} from './mutation.ts';
+import {editLiveResource, isEditAccepted} from './manual-edit.ts';
+import {drawChanges, type Draw} from './mutation.ts';
 import {setAt, type Resource} from './resources.ts';
 import type {Run} from './runs.ts';
 
@@ -51,12 +53,11 @@ async function addVolumes({api, trial, application}: Context): Promise<void> {
 	}
 }
 
-export async function install(context: Context): Promise<void> {
-	const {api, judge, trial, application} = context;
-	await api.create(programs, trial.namespace);
-	await addVolumes(context);
-	for (const [release, manifest] of Object.entries(application.releases)) {
-		const error = await deploy(context, release, manifest, '1.0.0');
+/** Throws unless the application works afterwards. */
+async function deployWorking(context: Context, releases: Application['releases'], version: string): Promise<void> {
+	const {judge, trial, application} = context;
+	for (const [release, manifest] of Object.entries(releases)) {
+		const error = await deploy(context, release, manifest, version);
 		if (error !== null) {
 			throw new Error(error);
 		}
@@ -64,11 +65,17 @@ export async function install(context: Context): Promise<void> {
 
 	const {state, detail} = await judge(application, trial.namespace, true);
 	if (state !== 'working') {
-		throw new Error(`${application.name} does not work before its mutation: ${detail}`);
+		throw new Error(`${application.name} ${version} does not work before its mutation: ${detail}`);
 	}
 }
 
-async function isAccepted({api, trial: {namespace}}: Context, {mutation, manifest}: Upgrade): Promise<boolean> {
+export async function install(context: Context): Promise<void> {
+	await context.api.create(programs, context.trial.namespace);
+	await addVolumes(context);
+	await deployWorking(context, context.application.releases, '1.0.0');
+}
+
+async function isUpgradeAccepted({api, trial: {namespace}}: Context, {mutation, manifest}: Draw): Promise<boolean> {
 	const mutated = renderManifest(manifest, namespace).find(
 		({kind, metadata}) => kind === mutation.kind && mutation.names.includes(metadata.name),
 	);
@@ -83,36 +90,64 @@ async function isAccepted({api, trial: {namespace}}: Context, {mutation, manifes
 	return ok;
 }
 
+/** Cluster-scoped kinds that can act on any namespace. */
+const sharedPlurals = [
+	'nodes',
+	'storageclasses',
+	'priorityclasses',
+	'clusterroles',
+	'clusterrolebindings',
+	'mutatingwebhookconfigurations',
+	'validatingwebhookconfigurations',
+	'validatingadmissionpolicies',
+	'validatingadmissionpolicybindings',
+];
+
 async function listClusterScoped({api, trial: {namespace}}: Context): Promise<readonly Item[]> {
-	const [nodes, classes, namespaces, volumes] = await Promise.all([
-		api.list<Item>('nodes', null),
-		api.list<Item>('storageclasses', null),
+	const [namespaces, volumes, ...shared] = await Promise.all([
 		api.list<Item>('namespaces', null),
 		api.list<Item & V1PersistentVolume>('persistentvolumes', null),
+		...sharedPlurals.map(async plural => api.list<Item>(plural, null)),
 	]);
 	return [
-		...nodes,
-		...classes,
+		...shared.flat(),
 		...namespaces.filter(({metadata}) => metadata.name === namespace),
 		...volumes.filter(({spec}) => spec?.claimRef?.namespace === namespace),
 	];
 }
 
-/** Upgrades to the first mutation of the seed that the API server accepts, and saves the namespace in `folder`. */
-export async function mutate(context: Context, seed: string, folder: string): Promise<Run> {
-	const {api, judge, trial, application} = context;
-	let rejected = 0;
-	while (!(await isAccepted(context, drawUpgrade(application, `${seed} ${rejected}`)))) {
-		rejected++;
+const isAccepted = async (context: Context, draw: Draw): Promise<boolean> =>
+	isManual(draw.mutation.delivery) ? isEditAccepted(context.trial, draw) : isUpgradeAccepted(context, draw);
+
+/** Returns Helm's error, or null. A manual edit follows an upgrade with the harmless changes. */
+async function deliver(context: Context, draw: Draw): Promise<string | null> {
+	const {delivery, release} = draw.mutation;
+	if (!isManual(delivery)) {
+		return deploy(context, release, draw.manifest, '1.1.0');
 	}
 
-	const {mutation, manifest} = drawUpgrade(application, `${seed} ${rejected}`);
-	const error = await deploy(context, mutation.release, manifest, '1.1.0');
+	await deployWorking(context, {[release]: draw.routineManifest}, '1.1.0');
+	await editLiveResource(context.trial, draw);
+	return null;
+}
+
+/** Delivers the first mutation of the seed that the API server accepts, and saves the namespace in `folder`. */
+export async function mutate(context: Context, seed: string, folder: string): Promise<Run> {
+	const {api, judge, trial, application} = context;
+	const delivery = drawDelivery(application, seed);
+	let rejected = 0;
+	let draw = drawChanges(application, delivery, `${seed} ${rejected}`);
+	while (!(await isAccepted(context, draw))) {
+		draw = drawChanges(application, delivery, `${seed} ${++rejected}`);
+	}
+
+	const error = await deliver(context, draw);
 	const observed = await judge(application, trial.namespace);
-	await writeScenario(api, folder, {namespaces: [trial.namespace], clusterScoped: await listClusterScoped(context)});
+	const clusterScoped = await listClusterScoped(context);
+	await writeScenario(api, folder, {namespaces: [trial.namespace], clusterScoped, isComplete: true});
 	const judgement: Run['judgement'] =
 		error !== null && observed.state === 'working' ? {state: 'stuck', detail: error} : observed;
-	return {application: application.name, mutation, rejected, judgement};
+	return {application: application.name, mutation: draw.mutation, rejected, judgement};
 }
 
 /** Runs triage against the node, then its recommended command as printed, and asks the judge again. */

@@ -1,4 +1,6 @@
 """Uses an application as its clients do, through DNS and its Services. GET /APPLICATION/NAMESPACE says how it went."""
+import json
+import socket
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.request import urlopen
@@ -25,10 +27,26 @@ def reports(domain, token):
     assert broker.call("BLPOP", "done:" + token, 4), "no report"
 
 
+def nats(domain, token):
+    """Asks JetStream for its account, which takes a subscription, a publication and a reply."""
+    with socket.create_connection((f"nats.{domain}", 4222), 3) as connection:
+        stream = connection.makefile("rb")
+        assert stream.readline().startswith(b"INFO"), "no greeting"
+        request = f'CONNECT {{"verbose":false}}\r\nSUB {token} 1\r\nPUB $JS.API.INFO {token} 0\r\n\r\n'
+        connection.sendall(request.encode())
+        while not (line := stream.readline()).startswith(b"MSG"):
+            assert line and not line.startswith(b"-ERR"), line or "connection closed"
+        assert "error" not in json.loads(stream.readline()), "JetStream is unavailable"
+
+
+def haproxy(domain, token):
+    assert urlopen(f"http://haproxy.{domain}/", timeout=3).read() == b"teapot", "wrong answer"
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         _, application, namespace = self.path.split("/")
-        use = {"shop": shop, "sessions": sessions, "reports": reports}[application]
+        use = {"shop": shop, "sessions": sessions, "reports": reports, "nats": nats, "haproxy": haproxy}[application]
         try:
             use(f"{namespace}.svc.cluster.local.", str(time.time_ns()))
             answer = "ok"

@@ -132,6 +132,13 @@ retry crane append -f "$CACHE/pause.tar.gz" -t $registry/pause:1
 	crane mutate $registry/apps:1 --set-platform "$platform" \
 		--env PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/sbin:/bin:/busybox
 	crane tag $registry/apps:1 2
+	# Each layer in this folder becomes an image with its name.
+	for layer in "$CACHE"/images/*.tar; do
+		[[ -f $layer ]] || continue
+		image=$registry/$(basename "$layer" .tar):1
+		crane mutate $registry/apps:1 --append "$layer" --entrypoint /entrypoint -t "$image"
+		crane tag "$image" 2
+	done
 } >crane.log 2>&1
 
 retry kubectl get --raw /readyz

@@ -11,7 +11,7 @@ import {getCollectionUrl, openApi, type Api} from './api.ts';
 type ContainerStatus = {readonly name: string; readonly restartCount: number};
 type Pod = Item & {status: {containerStatuses?: ContainerStatus[]; initContainerStatuses?: ContainerStatus[]}};
 
-const plurals = [
+const usualPlurals = [
 	...liveKinds,
 	'daemonsets',
 	'cronjobs',
@@ -21,6 +21,8 @@ const plurals = [
 	'networkpolicies',
 	'events',
 ];
+
+const completePlurals = [...usualPlurals, 'limitranges', 'controllerrevisions', 'endpoints', 'leases'];
 
 const readLogs = async (api: Api, namespace: string, {metadata, status}: Pod): Promise<ScenarioLog[]> => {
 	const logs: ScenarioLog[] = [];
@@ -50,20 +52,23 @@ type ScenarioOptions = {
 	/** The first is saved as `payments`. */
 	readonly namespaces: readonly string[];
 	readonly clusterScoped?: readonly Item[];
+	/** Also keeps what fixtures omit to stay small: rarely read resources, and the field managers of pods. */
+	readonly isComplete?: boolean;
 };
 
 /** Replaces `folder`. The kinds of the cluster are expected in `discovery.json`, two folders up. */
 export const writeScenario = async (
 	api: Api,
 	folder: string,
-	{namespaces, clusterScoped = []}: ScenarioOptions,
+	{namespaces, clusterScoped = [], isComplete = false}: ScenarioOptions,
 ): Promise<void> => {
+	const plurals = isComplete ? completePlurals : usualPlurals;
 	const items = [...clusterScoped];
 	const logs: ScenarioLog[] = [];
 	for (const namespace of namespaces) {
 		const lists = await Promise.all(plurals.map(async plural => api.list<Item>(plural, namespace)));
 		const found = lists.flat();
-		items.push(...found.filter(({metadata}) => metadata.name !== 'kube-root-ca.crt'));
+		items.push(...found.filter(({metadata}) => isComplete || metadata.name !== 'kube-root-ca.crt'));
 		const podLogs = await Promise.all(
 			found.filter(({kind}) => kind === 'Pod').map(async pod => readLogs(api, namespace, pod as Pod)),
 		);
@@ -71,6 +76,10 @@ export const writeScenario = async (
 	}
 
 	const stable = createStabilizer(Date.now(), {[namespaces[0]!]: 'payments'});
+	const print = (item: Item): string =>
+		isComplete && ['Pod', 'ReplicaSet'].includes(item.kind)
+			? stable.text(JSON.stringify(item))
+			: stabilizeItem(item, stable);
 	const scenario = {
 		name: path.basename(folder),
 		serverTime: new Date(recordingEndTime).toISOString(),
@@ -87,7 +96,7 @@ export const writeScenario = async (
 	await writeFile(path.join(folder, 'scenario.json'), `${JSON.stringify(scenario)}\n`);
 	await writeFile(
 		path.join(folder, 'objects.json'),
-		`{"apiVersion":"v1","kind":"List","items":[\n${items.map(item => stabilizeItem(item, stable)).join(',\n')}\n]}\n`,
+		`{"apiVersion":"v1","kind":"List","items":[\n${items.map(item => print(item)).join(',\n')}\n]}\n`,
 	);
 };
 
