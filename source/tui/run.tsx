@@ -25,6 +25,8 @@ export type Terminal = {
 	readonly environment: Readonly<Record<string, string | undefined>>;
 	/** The frame rate limit. During rapid input, each key press is rendered with the next frame. */
 	readonly maxFps: number;
+	/** Lets a test wait for a state. Each kube context has its own store. */
+	readonly onStore?: (store: Store<RootState, UiMessage>) => void;
 };
 
 const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({
@@ -208,6 +210,7 @@ export const runTui = async (
 	sharing.borrow = lendTerminal;
 	stdout.on('resize', onResize);
 	process.on('SIGTSTP', onSuspendSignal);
+	terminal.onStore?.(store);
 	store.dispatch({kind: 'started', now: clock.now(), release});
 	void runTicker(
 		clock,

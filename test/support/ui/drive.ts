@@ -4,18 +4,23 @@ import type {ExitCode} from '../../../source/shared/result.ts';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
 import type {SessionOptions} from '../../../source/shared/session-options.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
+import type {RootState} from '../../../source/tui/root/state.ts';
 import {startTui} from '../../../source/tui/start.tsx';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
 import {getGlyphs, supportsUnicode} from '../../../source/tui/theme.ts';
+import type {Condition} from './conditions.ts';
 import {encodeKey, getCommandKey} from './keys.ts';
 import {virtualTerminal, type VirtualTerminal} from './virtual-terminal.ts';
 
+/** A text on the screen, such as a name or a value, or a state of the UI. */
+export type Expectation = string | Condition;
+
 export type Driver = {
 	readonly terminal: VirtualTerminal;
-	/** Waits until all of these strings are on screen. */
-	readonly see: (...texts: readonly string[]) => Promise<void>;
-	/** Waits until none of these strings is on screen. */
-	readonly gone: (...texts: readonly string[]) => Promise<void>;
+	/** Waits until all of these hold. */
+	readonly see: (...expectations: readonly Expectation[]) => Promise<void>;
+	/** Waits until none of these holds. */
+	readonly gone: (...expectations: readonly Expectation[]) => Promise<void>;
 	/** Presses the key bound to each command. */
 	readonly press: (...commands: readonly KeyCommand[]) => void;
 	/** Sends text as one chunk, as a slow connection would. `\r` is Enter. */
@@ -47,17 +52,30 @@ await import('../../../source/startup/contexts.ts');
 
 const utf8 = {LANG: 'en_US.UTF-8', TERM: 'xterm-256color'};
 
+const describeAll = (expectations: readonly Expectation[]): string =>
+	expectations.map(expected => (typeof expected === 'string' ? `"${expected}"` : expected.name)).join(' and ');
+
 /** Opens the UI in a new virtual terminal. */
 export const open = (
 	session: Session,
 	{size = {columns: 80, rows: 24}, environment = utf8, timeoutMs = 20_000, options}: Options = {},
 ): Driver => {
 	const terminal = virtualTerminal(size);
+	const stateListeners = new Set<() => void>();
+	let state: RootState | null = null;
 	const running = startTui(session, options ?? {environment}, {
 		stdout: terminal.stdout,
 		stdin: terminal.stdin,
 		environment,
 		maxFps: 1000,
+		onStore(store) {
+			store.subscribe(() => {
+				state = store.state();
+				for (const listener of stateListeners) {
+					listener();
+				}
+			});
+		},
 	});
 	const run = {over: false};
 	const ended = (async () => {
@@ -73,13 +91,17 @@ export const open = (
 	const screen = (): string => terminal.rows().join('\n');
 
 	const {draw} = getGlyphs(supportsUnicode(environment));
-	const isVisible = (text: string): boolean => screen().includes(draw(text as SafeText));
+	const holds = (expected: Expectation): boolean =>
+		typeof expected === 'string'
+			? screen().includes(draw(expected as SafeText))
+			: state !== null && expected.isMet(state);
 
 	const until = async (what: string, condition: () => boolean): Promise<void> =>
 		new Promise((resolve, reject) => {
 			const finish = (): void => {
 				clearTimeout(timer);
 				unsubscribe();
+				stateListeners.delete(check);
 			};
 
 			const check = (): void => {
@@ -96,6 +118,7 @@ export const open = (
 				reject(new Error(`Waited for ${what}; the screen shows:\n${screen()}`));
 			}, timeoutMs);
 			const unsubscribe = terminal.onDrawn(check);
+			stateListeners.add(check);
 			ended.catch((error: unknown) => {
 				finish();
 				reject(error instanceof Error ? error : new Error(String(error)));
@@ -121,15 +144,25 @@ export const open = (
 		}
 	};
 
+	/** A state is reached before it is drawn. */
+	const awaitFrame = async (expectations: readonly Expectation[]): Promise<void> => {
+		if (expectations.some(expected => typeof expected !== 'string')) {
+			await settle();
+		}
+	};
+
 	return {
 		terminal,
-		async see(...texts) {
-			await until(texts.map(word => `"${word}"`).join(' and '), () => texts.every(word => isVisible(word)));
+		async see(...expectations) {
+			await until(describeAll(expectations), () => expectations.every(expected => holds(expected)));
+			await awaitFrame(expectations);
 		},
-		async gone(...texts) {
-			await until(`${texts.map(word => `"${word}"`).join(' and ')} to disappear`, () =>
-				texts.every(word => !isVisible(word)),
+		async gone(...expectations) {
+			await until(
+				`${describeAll(expectations)} to disappear`,
+				() => !expectations.some(expected => holds(expected)),
 			);
+			await awaitFrame(expectations);
 		},
 		press(...commands) {
 			for (const verb of commands) {

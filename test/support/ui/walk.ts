@@ -1,4 +1,14 @@
-import type {Driver} from './drive.ts';
+import {
+	finishedRun,
+	heldLock,
+	option,
+	planVerdict,
+	question,
+	releaseList,
+	runningHelm,
+	workingRelease,
+} from './conditions.ts';
+import type {Driver, Expectation} from './drive.ts';
 import type {ManualClock} from './manual-clock.ts';
 
 export type Capture = (name: string) => Promise<void>;
@@ -28,19 +38,19 @@ export const passUntil = async (ui: Driver, clock: ManualClock, text: string): P
 };
 
 const visitTriageScreens = async (ui: Driver, capture: Capture): Promise<void> => {
-	const decisions: ReadonlyArray<readonly [string, string, string]> = [
-		['decision-held', 'shop/cart', 'Is its Helm client still running?'],
+	const decisions: ReadonlyArray<readonly [string, string, Expectation]> = [
+		['decision-held', 'shop/cart', heldLock],
 		['decision-unreadable', 'legacy/crm', 'cannot be decoded'],
 		['decision-mismatch', 'legacy/billing', 'Labels and body disagree'],
 		['decision-rollback-stuck', 'data/postgres', 'did not finish'],
 		['decision-owned-by-flux', 'monitoring/prometheus', 'Flux'],
 		['decision-several-deployed', 'shop/checkout', 'are marked deployed'],
 		['decision-uninstalled', 'batch/reports', 'history kept'],
-		['decision-healthy', 'shop/catalog', 'Nothing to do'],
+		['decision-healthy', 'shop/catalog', workingRelease],
 	];
-	for (const [name, release, text] of decisions) {
+	for (const [name, release, expected] of decisions) {
 		await openRelease(ui, release);
-		await ui.see(text);
+		await ui.see(expected);
 		await capture(name);
 		await backToList(ui);
 	}
@@ -48,7 +58,7 @@ const visitTriageScreens = async (ui: Driver, capture: Capture): Promise<void> =
 
 const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'payments/api');
-	await ui.see('Roll back to revision 1');
+	await ui.see(option('rollback', 1));
 	await capture('decision');
 	ui.press('first');
 	await capture('decision-evidence');
@@ -144,7 +154,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await capture('live');
 	await backToList(ui);
 	await openRelease(ui, 'data/kafka');
-	await ui.see('Mark revision 1 failed');
+	await ui.see(option('mark-failed'));
 	ui.press('open');
 	await ui.see('mark failed', 'plan digest');
 	await capture('plan-unlock');
@@ -171,20 +181,20 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 	await openRelease(ui, 'monitoring/prometheus');
 	await ui.see('Flux');
 	ui.press('rollback');
-	await ui.see('STOP');
+	await ui.see(planVerdict('stop'));
 	await capture('plan-stopped');
 	ui.press('back');
 	await ui.see('1 Triage');
 	await backToList(ui);
 	await openRelease(ui, 'payments/api');
-	await ui.see('Roll back to revision 1');
+	await ui.see(option('rollback', 1));
 	ui.press('runbook');
 	await ui.see('Meaning');
 	await capture('runbook-page');
 	ui.press('back');
 	await ui.see('Options');
 	ui.press('open');
-	await ui.see('GO');
+	await ui.see(planVerdict('go'));
 	await capture('plan');
 	ui.press('options');
 	await ui.see('esc cancel');
@@ -192,18 +202,18 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 	ui.press('back');
 	await ui.gone('esc cancel');
 	ui.press('run');
-	await ui.see('Type the release name');
+	await ui.see(question);
 	ui.type('ap');
 	await ui.see('ap▏');
 	await capture('plan-confirm');
 	ui.type('i\r');
-	await ui.see('◷ run helm rollback');
+	await ui.see(runningHelm, 'helm rollback');
 	await capture('run');
 	await clock.pass(10_000);
 	await ui.see('Helm has exited', '3 deployed');
 	await capture('run-watch');
 	ui.press('skip-watch');
-	await ui.see('Rolled back api to revision 1');
+	await ui.see(finishedRun, 'revision 1');
 	await capture('run-done');
 	ui.press('back');
 	await ui.see('1 Triage', '3 deployed');
@@ -228,17 +238,17 @@ const rollBackGroup = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	await ui.see('2 marked');
 	await capture('releases-marked');
 	ui.press('rollback');
-	await ui.see('STOP, 1 of 2 releases blocked');
+	await ui.see(planVerdict('stop'), '1 of 2');
 	await capture('group-stopped');
 	ui.press('back');
 	await ui.see('RELEASE');
 	await markRelease(ui, 'monitoring/prometheus');
 	await markRelease(ui, 'legacy/wiki');
 	ui.press('rollback');
-	await ui.see('GO', '2 releases in legacy and search');
+	await ui.see(planVerdict('go'), '2 releases in legacy and search');
 	await capture('group');
 	ui.press('run');
-	await ui.see('To confirm, type:');
+	await ui.see(question);
 	await capture('group-confirm');
 	ui.type('2 releases in legacy and search\r');
 	await ui.see('is being rolled back');
@@ -258,18 +268,18 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	await ui.see('Available repairs', 'Keep revision 3 deployed');
 	await capture('repairs');
 	ui.press('open');
-	await ui.see('GO', 'repair: keep one deployed');
+	await ui.see(planVerdict('go'), 'repair: keep one deployed');
 	await capture('plan-repair');
 	ui.press('run');
 	ui.type('checkout\r');
-	await ui.see('Repaired the records of checkout');
+	await ui.see(finishedRun);
 	await capture('run-repair');
 	await clock.pass(1000);
 	ui.press('undo');
-	await ui.see('GO', 'Reverts the changes');
+	await ui.see(planVerdict('go'), 'Reverts the changes');
 	await capture('plan-undo');
 	ui.press('back');
-	await ui.see('Repaired the records of checkout');
+	await ui.see(finishedRun);
 	ui.press('back');
 	await ui.see('No repairs are available');
 	ui.press('back');
@@ -289,13 +299,13 @@ const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> =>
 	await openRelease(ui, 'preview/web-pr-1482');
 	await ui.see('The uninstall did not finish');
 	ui.press('uninstall');
-	await ui.see('STOP', 'finalizer-may-hang');
+	await ui.see(planVerdict('stop'), 'finalizer-may-hang');
 	await capture('plan-uninstall');
 	ui.press('back');
 	await ui.see('1 Triage');
 	await backToList(ui);
 	await openRelease(ui, 'shop/catalog');
-	await ui.see('Nothing to do');
+	await ui.see(workingRelease);
 	ui.press('undo');
 	await ui.see('Nothing to undo');
 	await capture('backups-none');
@@ -312,7 +322,7 @@ const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> =>
 /** Visits every screen of the demo and calls `capture` with a name for each. */
 export const visitAllScreens = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
 	// Labels load first. A record shows as unreadable only after its payload has been fetched.
-	await ui.see('stuck, last OK rev 1', 'unreadable');
+	await ui.see(releaseList, 'unreadable');
 	// The preview loads only after the cursor has stopped moving.
 	await clock.pass(200);
 	await capture('releases');

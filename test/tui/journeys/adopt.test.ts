@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {buildRevisionRecord, configMaps} from '../../actions/plan/release.ts';
+import {finishedRun, planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
@@ -57,7 +58,7 @@ describe('adopt in the UI', () => {
 		ui.key('ctrl-u');
 		ui.type('cm/loose\r');
 		await ui.see(
-			'GO',
+			planVerdict('go'),
 			'1 live resource changed; no release records written',
 			'ConfigMap/shop/loose',
 			'meta.helm.sh/release-name',
@@ -75,10 +76,10 @@ describe('adopt in the UI', () => {
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		await clock.pass(1000);
 		ui.press('undo');
-		await ui.see('GO', 'Reverts the changes made by the adoption');
+		await ui.see(planVerdict('go'), 'Reverts the changes made by the adoption');
 		ui.press('run');
 		ui.type('web\r');
-		await ui.see('Restored web from backup');
+		await ui.see(finishedRun);
 		expect(isAdopted()).toBe(false);
 	});
 });

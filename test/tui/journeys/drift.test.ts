@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
+import {planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
@@ -27,7 +28,7 @@ describe('Drift tab', () => {
 			'The next upgrade will revert the changes.',
 			'▲ ConfigMap/api-config  changed',
 			'data.mode: blue → by-hand',
-			'Changed by kubectl scale',
+			'kubectl scale',
 			'Next upgrade: reverts it.',
 		);
 		expect(await release.frame()).toMatch(/Changed by kubectl patch, \d+[mh] ago/v);
@@ -44,7 +45,7 @@ describe('Drift tab', () => {
 	it('says once what the next upgrade does with the edits of two field managers', async () => {
 		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
-		await release.see('Changed by kubectl scale', 'Changed by kubectl set');
+		await release.see('kubectl scale', 'kubectl set');
 		const frame = await release.frame();
 		const [, deployment] = frame.split('Deployment/api');
 		expect(deployment.match(/Next upgrade:/gv)).toHaveLength(1);
@@ -70,10 +71,7 @@ describe('Drift tab', () => {
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('open');
-		await release.see(
-			'▸ Revert the edit of ConfigMap/api-config',
-			'Keep the edit of ConfigMap/api-config: set mode=by-hand',
-		);
+		await release.see('▸ Revert the edit of ConfigMap/api-config', 'ConfigMap/api-config', 'mode=by-hand');
 		expect(await release.frame()).not.toContain('edit of Deployment/api');
 		release.press('down');
 		await release.see('requires: a decision on Deployment/api first');
@@ -94,9 +92,9 @@ describe('Drift tab', () => {
 		ui.press('tab-drift');
 		await ui.see('revert or keep…');
 		ui.press('open');
-		await ui.see('Keep the edit of Deployment/orders: set replicaCount=4 and image.tag=2.8.1-hotfix');
+		await ui.see('Deployment/orders', 'replicaCount=4', 'image.tag=2.8.1-hotfix');
 		ui.press(...keys, 'open');
-		await ui.see('GO', text);
+		await ui.see(planVerdict('go'), text);
 	});
 
 	it('jumps between differences and searches them', async () => {

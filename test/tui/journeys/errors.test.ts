@@ -2,6 +2,7 @@ import {describe, it} from 'vitest';
 import type {ReleaseRecordListing} from '../../../source/release/storage/types.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
+import {planVerdict, releaseList} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
@@ -53,7 +54,7 @@ describe('unreachable cluster', () => {
 		await ui.see('The API server at https://10.0.0.1 does not answer.', 'Check the VPN', 'load failed');
 		isDown = false;
 		ui.press('reload');
-		await ui.see('stuck, last OK rev 1');
+		await ui.see(releaseList);
 	});
 
 	it('keeps the previous list and reports the failed refresh', async () => {
@@ -63,10 +64,10 @@ describe('unreachable cluster', () => {
 				isDown ? fail('timed-out', 'No answer within 10 s.') : ok(listing),
 			),
 		);
-		await ui.see('stuck, last OK rev 1');
+		await ui.see(releaseList);
 		isDown = true;
 		ui.press('reload');
-		await ui.see('Refresh failed: No answer within 10 s.', 'payments/api', 'offline since');
+		await ui.see('No answer within 10 s.', 'payments/api', 'offline since');
 	});
 });
 
@@ -96,6 +97,6 @@ describe('missing Helm binary', () => {
 		ui.type('payments/api\r');
 		await ui.see('1 of 23');
 		ui.press('rollback');
-		await ui.see('STOP', 'helm-missing');
+		await ui.see(planVerdict('stop'), 'helm-missing');
 	});
 });

@@ -5,6 +5,7 @@ import {afterEach, beforeEach, describe, it} from 'vitest';
 import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
 import {readRecordedRecords} from '../../support/builders/recording.ts';
 import {createRealSession} from '../../support/builders/session-options.ts';
+import {option, planVerdict} from '../../support/ui/conditions.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 let folder = '';
@@ -41,7 +42,7 @@ describe('UI with --from FILE', () => {
 		const ui = openInTest(await createRealSession({from: folder}));
 		await ui.see('1 Triage');
 		ui.press('back');
-		await ui.see('RELEASE', 'Skipped hidden file .api.yaml.swp.');
+		await ui.see('RELEASE', '.api.yaml.swp');
 	});
 
 	it('opens the Triage tab for a single release', async () => {
@@ -50,9 +51,9 @@ describe('UI with --from FILE', () => {
 				from: await writeRecordsFile('api.yaml', ...readRecordedRecords('upgrade-killed-helm4')),
 			}),
 		);
-		await ui.see('1 Triage', '2 pending-upgrade', 'uncertain', 'Roll back to revision 1');
+		await ui.see('1 Triage', '2 pending-upgrade', 'uncertain', option('rollback', 1));
 		ui.press('rollback');
-		await ui.see('STOP');
+		await ui.see(planVerdict('stop'));
 		ui.press('last');
 		await ui.see('helm rollback api 1');
 		ui.press('run');

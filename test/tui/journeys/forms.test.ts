@@ -4,6 +4,7 @@ import {applyOptions} from '../../../source/tui/modals/options.ts';
 import {createFolder} from '../../cli/folder.ts';
 import {createLive, openCluster, render} from '../../sequence/manifests.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
+import {option, planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -13,7 +14,7 @@ describe('plan options', () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {size: {columns: 160, rows: 50}});
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to revision 1');
+		await ui.see(option('rollback', 1));
 		ui.press(action);
 		await ui.see('--timeout=5m0s', 'O options');
 		ui.type('Ox\r');
@@ -75,7 +76,7 @@ describe('adoption before a first install', () => {
 		ui.type(`${'\t'.repeat(3 - field)}shop/web\r`);
 		await ui.see('release-missing');
 		ui.press('acknowledge');
-		await ui.see('GO', 'r run');
+		await ui.see(planVerdict('go'), 'r run');
 		ui.type('rweb\r');
 		await ui.see('Adopted resources from');
 		expect(memory.live.get(loose)).toMatchObject({metadata: {annotations: {'meta.helm.sh/release-name': 'web'}}});

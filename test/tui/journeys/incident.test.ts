@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -46,7 +47,7 @@ describe('finishing an incident', () => {
 		await openRelease(ui, 'shop/cart');
 		await ui.see('stated by you', 'OOM');
 		ui.press('rollback');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		expect(await ui.frame()).not.toContain('STOP');
 	});
 });

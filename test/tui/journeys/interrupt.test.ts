@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import {drainSteps} from '../../../source/shared/progress.ts';
+import {failedRun, finding, heldLock, option, planVerdict, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -9,11 +10,11 @@ describe('while Helm is running', () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to revision 1');
+		await ui.see(option('rollback', 1));
 		ui.press('rollback');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		ui.type('rapi\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 		ui.press('back');
 		await ui.see('1 Triage', 'Rolling back api to revision 1, 0s');
 		ui.type(':quit\r');
@@ -24,7 +25,7 @@ describe('while Helm is running', () => {
 		await ui.see('Interrupt Helm?');
 		ui.type('interrupt\r');
 		await clock.pass(10_000);
-		await ui.see('did not succeed', '3 pending-rollback');
+		await ui.see(failedRun, '3 pending-rollback');
 		ui.press('back');
 		await ui.see('3 pending-rollback', '1 Triage');
 	});
@@ -35,10 +36,10 @@ describe('declaring the Helm client dead', () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/cart');
-		await ui.see('Is its Helm client still running?');
+		await ui.see(heldLock);
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
-		await ui.see('was interrupted', 'stated by you');
+		await ui.see(finding('stale-upgrade-lock'), 'stated by you');
 		// Another client starts a rollback, so the UI cannot know that its Helm has exited.
 		const otherClient = new AbortController();
 		const rollback = drainSteps(
@@ -52,7 +53,7 @@ describe('declaring the Helm client dead', () => {
 		await clock.pass(10_000);
 		await rollback;
 		ui.press('reload');
-		await ui.see('3 pending-rollback', 'Is its Helm client still running?');
+		await ui.see('3 pending-rollback', heldLock);
 		await ui.gone('stated by you', 'the CI job was cancelled');
 	});
 
@@ -60,24 +61,21 @@ describe('declaring the Helm client dead', () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/cart');
-		await ui.see('Is its Helm client still running?');
+		await ui.see(heldLock);
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
-		await ui.see('was interrupted', 'stated by you');
+		await ui.see(finding('stale-upgrade-lock'), 'stated by you');
 		ui.press('rollback');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		ui.type('rcart\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 		ui.press('stop');
 		ui.type('interrupt\r');
 		await clock.pass(10_000);
-		await ui.see('did not succeed');
+		await ui.see(failedRun);
 		ui.press('back');
 		await ui.see('3 pending-rollback', 'Rollback to revision 1 did not finish', '(certain)');
-		await ui.gone(
-			'Is its Helm client still running?',
-			'the Helm client is no longer running: the CI job was cancelled',
-		);
+		await ui.gone(heldLock, 'the CI job was cancelled');
 	});
 });
 
@@ -86,9 +84,9 @@ describe('stale plan', () => {
 		const {session, memory} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to revision 1');
+		await ui.see(option('rollback', 1));
 		ui.press('rollback');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		const record = memory.records.all().find(({object}) => object.name === 'sh.helm.release.v1.api.v2')!;
 		const {object, payload} = record;
 		memory.records.replace({
@@ -103,6 +101,6 @@ describe('stale plan', () => {
 		await ui.see('was not started', 'ctrl-r replan');
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.api.v3')).toBe(false);
 		ui.press('reload');
-		await ui.see('GO: all preflight checks passed');
+		await ui.see(planVerdict('go', 0));
 	});
 });

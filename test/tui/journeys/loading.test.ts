@@ -1,4 +1,5 @@
 import {expect, it} from 'vitest';
+import {planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -28,7 +29,7 @@ const pressRollbackWhileLoading = async () => {
 it('opens the rollback plan once, when the release has loaded', async () => {
 	const {ui, finishLoading} = await pressRollbackWhileLoading();
 	finishLoading();
-	await ui.see('GO', 'helm rollback api 1');
+	await ui.see(planVerdict('go'), 'helm rollback api 1');
 	await ui.gone('The plan will open');
 	ui.press('back');
 	await ui.see('1 Triage', 'Options');

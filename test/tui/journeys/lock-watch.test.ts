@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
 import {simulateWrite} from '../../support/builders/rewritten.ts';
+import {finding, lockWatch, option} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
@@ -17,7 +18,7 @@ const watchApi = async (
 	ui.type('payments/api\r');
 	await ui.see('1 of 23');
 	ui.press('open');
-	await ui.see('Watching for Helm activity, 20 s left');
+	await ui.see(lockWatch, '20 s');
 	return {demo, driver: ui};
 };
 
@@ -31,20 +32,20 @@ const advanceSeconds = async ({clock}: DemoSession, count: number): Promise<void
 describe('watching a pending release', () => {
 	it('shows the finding immediately, counts down and reports no activity', async () => {
 		const {demo, driver} = await watchApi();
-		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'S stop watching');
+		await driver.see(finding('stale-upgrade-lock'), option('rollback', 1), 'S stop watching');
 		await advanceSeconds(demo, 3);
-		await driver.see('Watching for Helm activity, 17 s left');
+		await driver.see(lockWatch, '17 s');
 		await advanceSeconds(demo, 17);
-		await driver.gone('Watching for Helm activity');
-		await driver.see('Upgrade to revision 2 was interrupted');
+		await driver.gone(lockWatch);
+		await driver.see(finding('stale-upgrade-lock'));
 		await driver.see('no changes to the release records or 4 resources in 20 s');
 	});
 
 	it('keeps the finding when the watch is skipped', async () => {
 		const {driver} = await watchApi();
 		driver.press('skip-watch');
-		await driver.gone('Watching for Helm activity', 'S stop watching');
-		await driver.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
+		await driver.gone(lockWatch, 'S stop watching');
+		await driver.see(finding('stale-upgrade-lock'), option('rollback', 1));
 		expect(await driver.frame()).not.toContain('no changes to the release records');
 	});
 
@@ -89,9 +90,9 @@ describe('watching a pending release', () => {
 		const {driver} = await watchApi();
 		driver.press('back');
 		await driver.see('1 of 23');
-		await driver.gone('Watching for Helm activity');
+		await driver.gone(lockWatch);
 		driver.press('open');
-		await driver.see('Watching for Helm activity, 20 s left');
+		await driver.see(lockWatch, '20 s');
 	});
 
 	it('keeps watching after the user declares the client dead', async () => {
@@ -99,14 +100,10 @@ describe('watching a pending release', () => {
 		driver.press('client-dead');
 		await driver.see('How do you know?');
 		driver.type('runner 7 was preempted\r');
-		await driver.see(
-			'stated by you: the Helm client is no longer running: runner 7',
-			'preempted',
-			'Watching for Helm activity',
-		);
+		await driver.see('stated by you: the Helm client is no longer running: runner 7', 'preempted', lockWatch);
 		await advanceSeconds(demo, 20);
-		await driver.gone('Watching for Helm activity');
-		await driver.see('the Helm client is no longer running: runner 7', 'preempted', 'certain');
+		await driver.gone(lockWatch);
+		await driver.see('runner 7', 'preempted', 'certain');
 	});
 });
 

@@ -1,5 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
+import {finding, heldLock, option, planVerdict, question, releaseList} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
@@ -8,7 +9,7 @@ import {openRelease} from '../../support/ui/walk.ts';
 const openReleaseList = async (changes: Partial<Session> = {}): Promise<Driver> => {
 	const {session} = await demoSession(changes);
 	const ui = openInTest(session);
-	await ui.see('stuck, last OK rev 1');
+	await ui.see(releaseList);
 	return ui;
 };
 
@@ -100,9 +101,9 @@ describe('release screen', () => {
 	it('copies the Helm command to the clipboard and displays it', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'payments/api');
-		await release.see('Roll back to revision 1');
+		await release.see(option('rollback', 1));
 		release.press('copy');
-		await release.see('Sent to the clipboard: helm rollback api 1');
+		await release.see('helm rollback api 1');
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
 		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
 			/^helm rollback api 1 --kube-context=demo --namespace=payments .*--history-max=0/v,
@@ -112,7 +113,7 @@ describe('release screen', () => {
 	it('opens the runbook page and restores the cursor on return', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'payments/api');
-		await release.see('Roll back to revision 1');
+		await release.see(option('rollback', 1));
 		release.press('down');
 		await release.see('▸ Mark revision 2 failed');
 		release.press('runbook');
@@ -128,15 +129,15 @@ describe('pending release whose Helm client may be running', () => {
 	it('allows a rollback after the user declares the client dead with a reason', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'shop/cart');
-		await release.see('Is its Helm client still running?', 'K client is dead');
+		await release.see(heldLock, 'K client is dead');
 		release.press('client-dead');
-		await release.see('Is the Helm client that wrote revision 2 of cart dead?', 'How do you know?');
+		await release.see(question, 'revision 2', 'How do you know?');
 		release.key('enter');
 		await release.see('Type an answer, or press Escape to cancel.');
 		release.type('the CI job was cancelled\r');
-		await release.see('was interrupted', 'Roll back to revision 1');
+		await release.see(finding('stale-upgrade-lock'), option('rollback', 1));
 		release.press('rollback');
-		await release.see('GO');
+		await release.see(planVerdict('go'));
 		release.press('last');
 		await release.see('You stated that the Helm client that created revision 2 has stopped: the CI');
 	});
@@ -145,19 +146,19 @@ describe('pending release whose Helm client may be running', () => {
 		const {session, clock} = await demoSession();
 		const release = openInTest(session);
 		await openRelease(release, 'shop/cart');
-		await release.see('held the lock for 38 s', '▸ It is running, or I do not know: wait');
+		await release.see(heldLock, '38 s', '▸ It is running, or I do not know: wait');
 		await clock.pass(3000);
-		await release.see('held the lock for 41 s');
+		await release.see(heldLock, '41 s');
 		release.press('down', 'open', 'open');
-		await release.see('was interrupted', 'Roll back to revision 1');
+		await release.see(finding('stale-upgrade-lock'), option('rollback', 1));
 	});
 
 	it('blocks a rollback by default', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'shop/cart');
-		await release.see('Is its Helm client still running?');
+		await release.see(heldLock);
 		release.press('rollback');
-		await release.see('STOP', 'lock-not-stale', 'K client is dead');
+		await release.see(planVerdict('stop'), 'lock-not-stale', 'K client is dead');
 		release.press('run');
 		await release.see('Unavailable: preflight failed');
 	});

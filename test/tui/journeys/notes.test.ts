@@ -1,6 +1,7 @@
 import {describe, it} from 'vitest';
 import {parseConfig} from '../../../source/config/parse.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
+import {option, releaseList} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -16,14 +17,14 @@ describe('team notes', () => {
 			config: {...defaultConfig, runbook: new Map([['stale-upgrade-lock', note]])},
 		});
 		const ui = openInTest(session);
-		await ui.see('stuck, last OK rev 1');
+		await ui.see(releaseList);
 		await openRelease(ui, 'payments/api');
 		await ui.see(
 			'Team',
 			'Ask in #deploys first.',
 			'https://wiki.example.com/locks',
 			'kubectl get pods --namespace=ci',
-			'Roll back to revision 1',
+			option('rollback', 1),
 		);
 		ui.press('runbook');
 		await ui.see('Upgrade interrupted', 'Team notes', 'The night batch holds this lock.', 'Meaning');
@@ -42,7 +43,7 @@ describe('drift.ignore rules', () => {
 		);
 		const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 		const ui = openInTest(session);
-		await ui.see('stuck, last OK rev 1');
+		await ui.see(releaseList);
 		await openRelease(ui, 'shop/orders');
 		ui.press('tab-drift');
 		await ui.see('ConfigMap/orders-config  unchanged');

@@ -8,6 +8,7 @@ import {
 	ownershipAnnotations,
 	type RevisionSpec,
 } from '../../actions/plan/release.ts';
+import {finishedRun, option, planVerdict, question, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
@@ -149,10 +150,10 @@ describe('blocked rollback plan', () => {
 		const ui = openInTest(session);
 		await ui.see('shop/web');
 		ui.press('open');
-		await ui.see('Roll back to revision 1');
+		await ui.see(option('rollback', 1));
 		ui.press('rollback');
 		await ui.see(
-			'STOP, 1 blocker',
+			planVerdict('stop', 1),
 			'1 deleted, 1 created, 1 changed',
 			'✖ Deployment/web: ',
 			'Blocker autoscaled',
@@ -161,7 +162,7 @@ describe('blocked rollback plan', () => {
 			'Press a to acknowledge it',
 		);
 		ui.press('acknowledge');
-		await ui.see('GO, with 1 acknowledged blocker');
+		await ui.see(planVerdict('go', 1));
 		await ui.see('Deletes   ConfigMap/new', 'web:hotfix →');
 		ui.press('fold', ...Array.from({length: 11}, () => 'down' as const));
 		await ui.see(
@@ -174,11 +175,11 @@ describe('blocked rollback plan', () => {
 		ui.press('last');
 		await ui.see('Helm uses client-side apply');
 		ui.press('run');
-		await ui.see('Type the release name');
+		await ui.see(question);
 		ui.type('web\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 		await clock.pass(10_000);
-		await ui.see('Rolled back web to revision 1', '3 deployed');
+		await ui.see(finishedRun, 'revision 1', '3 deployed');
 		expect(ui.terminal.rows()).toHaveLength(24);
 	});
 
@@ -191,7 +192,7 @@ describe('blocked rollback plan', () => {
 		await ui.see('shop/web');
 		ui.press('rollback');
 		await ui.see(
-			'STOP, 1 blocker',
+			planVerdict('stop', 1),
 			'✖ Deployment/web: Server-side apply',
 			'Press F to force conflicts',
 			'F force conflicts',
@@ -200,22 +201,27 @@ describe('blocked rollback plan', () => {
 		ui.press('run');
 		await ui.see('Unavailable: preflight failed');
 		ui.press('force');
-		await ui.see('GO', 'roll back to revision 1 (forced)', '--force-conflicts', '1 field conflict forced');
+		await ui.see(
+			planVerdict('go'),
+			'roll back to revision 1 (forced)',
+			'--force-conflicts',
+			'1 field conflict forced',
+		);
 		ui.press('fold');
 		await ui.see('taken by force from kubectl set');
 		ui.press('last');
 		await ui.see('--force-conflicts takes ownership of 1 field');
 		// The toggle is reversible, because nothing has run yet.
 		ui.press('force');
-		await ui.see('STOP, 1 blocker');
+		await ui.see(planVerdict('stop', 1));
 		ui.press('force');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		ui.press('run');
-		await ui.see('Takes ownership of 1 field from kubectl set', 'Type the release name');
+		await ui.see('Takes ownership of 1 field from kubectl set', question);
 		ui.type('web\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 		await clock.pass(10_000);
-		await ui.see('Rolled back web to revision 1', '3 deployed');
+		await ui.see(finishedRun, 'revision 1', '3 deployed');
 		expect(
 			JSON.stringify(
 				memory.live.get({apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'shop', name: 'web'}),

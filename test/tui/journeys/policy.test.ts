@@ -1,6 +1,7 @@
 import {describe, it} from 'vitest';
 import {parseConfig} from '../../../source/config/parse.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
+import {option, planVerdict, releaseList} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
@@ -10,7 +11,7 @@ const openWithConfig = async (text: string): Promise<Driver> => {
 	const config = parseConfig(text, {file: '/home/ada/.config/helm-triage/config.yaml', rows: []});
 	const {session} = await demoSession({config: config.ok ? config.value : defaultConfig});
 	const ui = openInTest(session);
-	await ui.see('stuck, last OK rev 1');
+	await ui.see(releaseList);
 	return ui;
 };
 
@@ -20,9 +21,9 @@ describe('release policy in the UI', () => {
 			'release:\n  timeout: 10m\nreleases:\n  - match: {namespace: payments}\n    wait: {strategy: legacy}\n',
 		);
 		await openRelease(driver, 'payments/api');
-		await driver.see('Roll back to revision 1');
+		await driver.see(option('rollback', 1));
 		driver.press('open');
-		await driver.see('GO', '--wait=legacy --timeout=10m0s');
+		await driver.see(planVerdict('go'), '--wait=legacy --timeout=10m0s');
 		driver.press('last');
 		await driver.see(
 			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), polls until',
@@ -35,10 +36,10 @@ describe('release policy in the UI', () => {
 		await openRelease(driver, 'monitoring/prometheus');
 		await driver.see('Flux');
 		driver.press('rollback');
-		await driver.see('STOP, 3 blockers', 'Flux manages this release');
+		await driver.see(planVerdict('stop', 3), 'Flux manages this release');
 		// Two field conflicts with helm-controller are listed first.
 		driver.press('down', 'down');
-		await driver.see('STOP', 'owned-elsewhere');
+		await driver.see(planVerdict('stop'), 'owned-elsewhere');
 		driver.press('last');
 		await driver.see('does not apply');
 	});

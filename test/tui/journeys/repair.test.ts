@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {finishedRun, planVerdict, workingRelease} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -30,7 +31,7 @@ describe('repair in the UI', () => {
 		);
 		ui.press('open');
 		await ui.see(
-			'GO',
+			planVerdict('go'),
 			'repair: keep one deployed',
 			'no resources changed; 1 release record written',
 			'metadata.labels.status: "deployed" → "superseded"',
@@ -38,7 +39,7 @@ describe('repair in the UI', () => {
 		expect(labels()).toEqual(['1 superseded', '2 deployed', '3 deployed']);
 		ui.press('run');
 		ui.type('checkout\r');
-		await ui.see('Repaired the records of checkout', 'Z undo');
+		await ui.see(finishedRun, 'Z undo');
 		expect(labels()).toEqual(['1 superseded', '2 superseded', '3 deployed']);
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		await clock.pass(1000);
@@ -51,7 +52,7 @@ describe('repair in the UI', () => {
 		ui.press('undo');
 		await ui.see('Backups of checkout', 'repair', '1 release record');
 		ui.press('open');
-		await ui.see('GO', 'Reverts the changes made by the repair');
+		await ui.see(planVerdict('go'), 'Reverts the changes made by the repair');
 	});
 
 	it('opens the repair plan from the recommended option', async () => {
@@ -67,7 +68,7 @@ describe('repair in the UI', () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/catalog');
-		await ui.see('Nothing to do');
+		await ui.see(workingRelease);
 		ui.press('repair');
 		await ui.see('No repairs are available for the release records of catalog.');
 		ui.press('open');

@@ -1,4 +1,14 @@
 import {describe, expect, it} from 'vitest';
+import {
+	finding,
+	finishedRun,
+	option,
+	planVerdict,
+	question,
+	recovery,
+	releaseList,
+	runningHelm,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
@@ -6,28 +16,24 @@ describe('rollback in the UI', () => {
 	it('rolls back an interrupted upgrade and shows the new history', async () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
-		await ui.see('stuck, last OK rev 1', 'payments/api');
+		await ui.see(releaseList, 'payments/api');
 		ui.press('filter');
 		ui.type('payments/api\r');
 		await ui.see('1 of 23');
 		ui.press('open');
-		await ui.see(
-			'Upgrade to revision 2 was interrupted',
-			'Roll back to revision 1',
-			'Do not delete the latest release',
-		);
+		await ui.see(finding('stale-upgrade-lock'), option('rollback', 1), 'Do not delete the latest release');
 		ui.press('open');
-		await ui.see('GO', 'helm rollback api 1 --kube-context=demo --namespace=payments');
+		await ui.see(planVerdict('go'), 'helm rollback api 1 --kube-context=demo --namespace=payments');
 		ui.press('run');
-		await ui.see('Type the release name');
+		await ui.see(question);
 		ui.type('apx\r');
 		await ui.see('That does not match api. Nothing was changed.');
 		ui.type('\u{7F}i\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 		await clock.pass(10_000);
 		await ui.see('Helm has exited', '3 deployed');
 		ui.press('skip-watch');
-		await ui.see('Rolled back api to revision 1', 'skipped', 'The problem is gone');
+		await ui.see(finishedRun, 'revision 1', 'skipped', recovery);
 		ui.press('back');
 		await ui.see('3 deployed');
 		ui.press('tab-history');

@@ -8,6 +8,7 @@ import {describe, expect, it, onTestFinished} from 'vitest';
 import {fail} from '../../../source/shared/result.ts';
 import {listContexts, openContext} from '../../../source/startup/contexts.ts';
 import {createRealSession, sessionOptions} from '../../support/builders/session-options.ts';
+import {planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -19,7 +20,7 @@ describe('namespace picker', () => {
 		await openRelease(ui, 'payments/api');
 		await ui.see('Options');
 		ui.press('open');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		ui.type(':ns\r');
 		await ui.see('Namespace:', 'all namespaces', 'legacy');
 		ui.type('shop\r');

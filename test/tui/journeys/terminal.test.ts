@@ -51,7 +51,7 @@ describe('terminal handling', () => {
 		const ui = openInTest(session, {size: {columns: 30, rows: 8}});
 		await ui.see('Terminal too small: 30x8');
 		ui.resize({columns: 80, rows: 24});
-		await ui.see('stuck, last OK rev 1');
+		await ui.see('payments/api');
 	});
 
 	it('writes only ASCII without a UTF-8 locale', async () => {

@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {finishedRun, option, planVerdict, question, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
@@ -7,13 +8,13 @@ import {backToList, openRelease} from '../../support/ui/walk.ts';
 /** Marks the pending revision of payments/api failed and stays on the result screen. */
 const markRevisionFailed = async (driver: Driver): Promise<void> => {
 	await openRelease(driver, 'payments/api');
-	await driver.see('Mark revision 2 failed');
+	await driver.see(option('mark-failed'));
 	driver.press('down', 'open');
-	await driver.see('GO', 'mark failed');
+	await driver.see(planVerdict('go'), 'mark failed');
 	driver.type('rapi\r');
 	await driver.see('Watching for a late write');
 	driver.press('skip-watch');
-	await driver.see('Unlocked api: mark failed', 'undo');
+	await driver.see(finishedRun, 'undo');
 };
 
 const getRecordStatus = ({memory}: DemoSession, name: string): string | undefined =>
@@ -35,15 +36,15 @@ describe('undo in the UI', () => {
 		await demo.clock.pass(1000);
 		ui.press('undo');
 		await ui.see(
-			'GO',
+			planVerdict('go'),
 			'restore',
 			'Reverts the changes made by the unlock',
 			'info.status: "failed" → "pending-upgrade"',
 		);
 		ui.press('run');
-		await ui.see('Type the release name');
+		await ui.see(question);
 		ui.type('api\r');
-		await ui.see('Restored api from backup', 'Revision 2 (pending-upgrade)');
+		await ui.see(finishedRun, 'Revision 2 (pending-upgrade)');
 		expect(getRecordStatus(demo, latestRecordName)).toBe('pending-upgrade');
 		// The history lists both the unlock and the undo.
 		ui.press('back');
@@ -59,7 +60,7 @@ describe('undo in the UI', () => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Mark revision 2 failed');
+		await ui.see(option('mark-failed'));
 		ui.press('undo');
 		await ui.see('Nothing to undo: helm-triage has not changed api from this machine.');
 		ui.press('back');
@@ -72,28 +73,28 @@ describe('undo in the UI', () => {
 		await ui.see('Backups of api', 'unlock', 'succeeded', '1 release record', '2 records saved; then patch');
 		await demo.clock.pass(1000);
 		ui.press('open');
-		await ui.see('GO', 'restore');
+		await ui.see(planVerdict('go'), 'restore');
 		ui.type('rapi\r');
-		await ui.see('Restored api from backup');
+		await ui.see(finishedRun);
 		ui.press('back');
 		await ui.see('Backups of api', 'undo', 'unlock');
 		ui.press('down', 'open');
-		await ui.see('STOP', 'nothing-to-undo', 'Every release record already matches the backup.');
+		await ui.see(planVerdict('stop'), 'nothing-to-undo', 'Every release record already matches the backup.');
 	});
 
 	it('restores only the ConfigMaps that a Helm rollback overwrote', async () => {
 		const demo = await demoSession();
 		const ui = openInTest(demo.session);
 		await openRelease(ui, 'payments/api');
-		await ui.see('Roll back to revision 1');
+		await ui.see(option('rollback', 1));
 		ui.press('open');
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		ui.type('rapi\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 		await demo.clock.pass(10_000);
 		await ui.see('Helm has exited');
 		ui.press('skip-watch');
-		await ui.see('Rolled back api to revision 1');
+		await ui.see(finishedRun, 'revision 1');
 		ui.press('undo');
 		await ui.see('Unavailable: Helm applied this change; use an upgrade or rollback instead');
 		ui.press('back');

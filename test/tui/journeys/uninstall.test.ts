@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {finishedRun, planVerdict, question, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
@@ -15,19 +16,19 @@ describe('uninstall in the UI', () => {
 		ui.press('uninstall');
 		await ui.see('loses-values');
 		ui.press('acknowledge');
-		await ui.see('GO', '4 deleted', '1 record deleted', 'H keep history');
+		await ui.see(planVerdict('go'), '4 deleted', '1 record deleted', 'H keep history');
 		ui.press('keep-history');
 		await ui.see('uninstall, keep history', 'H drop history');
 		await ui.gone('1 record deleted');
 		ui.press('keep-history');
-		await ui.see('1 record deleted', 'STOP, 1 blocker', 'loses-values');
+		await ui.see('1 record deleted', planVerdict('stop', 1), 'loses-values');
 		// Each toggle starts a new plan, which drops the acknowledgement.
 		ui.press('acknowledge');
-		await ui.see('GO, with 1 acknowledged blocker');
+		await ui.see(planVerdict('go', 1));
 		ui.press('run');
-		await ui.see('uninstall', 'Type the release name');
+		await ui.see('uninstall', question);
 		ui.type('orders\r');
-		await ui.see('◷ run helm uninstall');
+		await ui.see(runningHelm, 'helm uninstall');
 		ui.press('back');
 		await ui.see('ctrl-o shows it');
 		ui.press('stop');
@@ -49,10 +50,10 @@ describe('uninstall in the UI', () => {
 		ui.press('undo');
 		await ui.see('shop/orders', 'uninstall', 'release record');
 		ui.press('open');
-		await ui.see('GO', 'restore', 'ConfigMap/orders-config');
+		await ui.see(planVerdict('go'), 'restore', 'ConfigMap/orders-config');
 		ui.press('run');
 		ui.type('orders\r');
-		await ui.see('Restored orders from backup', '1 deployed');
+		await ui.see(finishedRun, '1 deployed');
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.orders.v1')).toBe(true);
 	});
 
@@ -64,12 +65,12 @@ describe('uninstall in the UI', () => {
 		ui.press('last', 'up');
 		await ui.see('▸ Uninstall again', '--acknowledge=finalizer-may-hang');
 		ui.press('open');
-		await ui.see('STOP, 1 blocker', 'finalizer-may-hang', 'example.test/guard');
+		await ui.see(planVerdict('stop', 1), 'finalizer-may-hang', 'example.test/guard');
 		ui.press('acknowledge');
-		await ui.see('GO, with 1 acknowledged blocker');
+		await ui.see(planVerdict('go', 1));
 		ui.press('run');
 		ui.type('web-pr-1482\r');
-		await ui.see('◷ run helm uninstall');
+		await ui.see(runningHelm, 'helm uninstall');
 		await clock.pass(70_000);
 		await ui.see('Uninstalled web-pr-1482', 'waiting for finalizer');
 	});

@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {finding, finishedRun, option, planVerdict, question, releaseList} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
@@ -9,22 +10,22 @@ describe('unlock in the UI', () => {
 	])('marks the pending revision failed at %ix%i', async (columns, rows) => {
 		const {session, memory} = await demoSession();
 		const ui = openInTest(session, {size: {columns, rows}});
-		await ui.see('stuck, last OK rev 1', 'payments/api');
+		await ui.see(releaseList, 'payments/api');
 		ui.press('filter');
 		ui.type('payments/api\r');
 		await ui.see('1 of 23');
 		ui.press('open');
-		await ui.see('Upgrade to revision 2 was interrupted', 'Mark revision 2 failed');
+		await ui.see(finding('stale-upgrade-lock'), option('mark-failed'));
 		ui.press('down');
 		ui.press('open');
 		await ui.see(
-			'GO',
+			planVerdict('go'),
 			'mark failed',
 			'info.status: "pending-upgrade" → "failed"',
 			'no resources changed; 1 release record written',
 		);
 		ui.press('run');
-		await ui.see('Type the release name');
+		await ui.see(question);
 		ui.type('api\r');
 		await ui.see('Watching for a late write');
 		// The key goes back until it reaches the release list, where it would quit.
@@ -37,7 +38,7 @@ describe('unlock in the UI', () => {
 		ui.press('open');
 		await ui.see('1 Triage');
 		ui.press('stop');
-		await ui.see('Unlocked api: mark failed', 'The key Z restores them', '2 failed');
+		await ui.see(finishedRun, 'The key Z restores them', '2 failed');
 		expect(
 			memory.records
 				.all()

@@ -1,6 +1,7 @@
 import {expect, it} from 'vitest';
 import {isSimulationResource} from '../../../source/offline/memory/simulation.ts';
 import {selectHealth} from '../../../source/tui/screens/plan/progress.ts';
+import {failedRun, planVerdict, question, recovery, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
@@ -29,15 +30,15 @@ it('shows the bar while Helm waits, and then the result in its place', async () 
 	ui.press('open');
 	await ui.see('Options');
 	ui.press('rollback');
-	await ui.see('GO');
+	await ui.see(planVerdict('go'));
 	ui.press('run');
-	await ui.see('Type the release name');
+	await ui.see(question);
 	ui.type('fraud\r');
-	await ui.see('◷ run helm rollback');
+	await ui.see(runningHelm, 'helm rollback');
 	await clock.pass(3000);
 	await ui.see('─] ', '/3 pods updated and ready');
 	await clock.pass(20_000);
-	await ui.see('The problem is gone');
+	await ui.see(recovery);
 	expect(await ui.frame()).not.toContain('pods updated and ready');
 });
 
@@ -45,9 +46,9 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	const {session, clock} = await demoSession({}, undefined, '../demo/recording');
 	const ui = openInTest(session, {size: {columns: 80, rows: 24}});
 	const runPlan = async (): Promise<void> => {
-		await ui.see('GO');
+		await ui.see(planVerdict('go'));
 		ui.type('rfraud\r');
-		await ui.see('◷ run helm rollback');
+		await ui.see(runningHelm, 'helm rollback');
 	};
 
 	await ui.see('RELEASE');
@@ -61,7 +62,7 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	await ui.see('RESTARTS', 'OOMKilled');
 	expect(await ui.frame()).not.toContain('is failing');
 	await clock.pass(23_000);
-	await ui.see('The problem is gone', '⏎ done');
+	await ui.see(recovery, '⏎ done');
 	expect(await ui.frame()).not.toMatch(/Interrupting|replan|OOMKilled/v);
 
 	ui.press('open', 'tab-history');
@@ -75,12 +76,12 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	await ui.see('starting fraud 1.9.0');
 	await ui.see('a new pod is failing · ctrl-o');
 	ui.press('back');
-	await ui.see('◷ run helm rollback');
+	await ui.see(runningHelm, 'helm rollback');
 
 	ui.press('stop');
 	ui.type('interrupt\r');
 	await clock.pass(3000);
-	await ui.see('did not succeed', '⏎ triage');
+	await ui.see(failedRun, '⏎ triage');
 	const readTitle = async (): Promise<string | undefined> => /.*did not succeed.*/v.exec(await ui.frame())?.[0];
 	const title = await readTitle();
 	await clock.pass(30_000);
@@ -112,16 +113,16 @@ it('names the error that ended a new pod, not the last line that mentions one', 
 	ui.press('open');
 	await ui.see('Options');
 	ui.press('rollback');
-	await ui.see('GO');
+	await ui.see(planVerdict('go'));
 	ui.type('rfraud\r');
-	await ui.see('◷ run helm rollback');
+	await ui.see(runningHelm, 'helm rollback');
 	await clock.pass(20_000);
 	await ui.see('is failing', 'FATAL');
 	const frame = await ui.frame();
 	ui.press('stop');
 	ui.type('interrupt\r');
 	await clock.pass(3000);
-	await ui.see('did not succeed');
+	await ui.see(failedRun);
 
 	// The log is on the right.
 	const status = frame.replaceAll(/│.*/gv, '');
