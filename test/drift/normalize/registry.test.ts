@@ -30,6 +30,7 @@ const formatName = ({desired}: ResourcePair): string => {
 
 describe('builtInNormalizers', () => {
 	const tests = readdirSync(import.meta.dirname)
+		.filter(file => file.endsWith('.ts'))
 		.map(file => readFileSync(path.join(import.meta.dirname, file), 'utf8'))
 		.join('\n');
 	const exported = Object.entries({...controllerFields, ...equivalentValues, ...serverFields});
