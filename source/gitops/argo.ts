@@ -1,6 +1,7 @@
 /** Argo CD renders charts and applies the result, so its applications have workloads but no Helm records. */
 import {getAnnotations, getLabels, getName, listAt, textAt} from '../kubernetes/fields.ts';
-import {formatCount, normalizeStatusMessage, compact} from '../shared/format.ts';
+import {compact} from '../shared/compact.ts';
+import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
 import type {ApiObject} from '../shared/json.ts';
 import {createReader, type GitOpsSession, type OptionalKindReader} from './reader.ts';
 import type {ArgoApplication} from './types.ts';

@@ -1,4 +1,4 @@
-import {compact} from '../shared/format.ts';
+import {compact} from '../shared/compact.ts';
 import {formatGoDuration} from '../shared/time.ts';
 import {defaultPolicyValues, type PolicyValues} from './options.ts';
 import type {HelmBinary} from './types.ts';

@@ -2,7 +2,8 @@
 import type {Release} from '../helm/types.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import {lookupField} from '../shared/field-path.ts';
-import {joinWithAnd, compact} from '../shared/format.ts';
+import {compact} from '../shared/compact.ts';
+import {joinWithAnd} from '../shared/format.ts';
 import type {JsonValue, Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {createExperiment, perturb, type Experiment, type Outcome, type RenderSession} from './experiment.ts';

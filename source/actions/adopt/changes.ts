@@ -11,7 +11,7 @@ import {triageFieldManager} from '../../kubernetes/object-metadata.ts';
 import type {ManagerReference, ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import {buildFieldChange, buildResourcePatch, pinResource} from '../plan/writes.ts';
 import type {AdoptOptions, AdoptTarget} from './types.ts';

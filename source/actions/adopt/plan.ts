@@ -6,7 +6,8 @@ import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {createFieldChange} from '../../shared/diff/change.ts';
-import {joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {joinWithAnd} from '../../shared/format.ts';
 import {splitJsonPointer} from '../../shared/json-patch.ts';
 import {
 	buildClientDeadNotes,

@@ -5,7 +5,8 @@ import {isHook, readManifestDocuments, resolveManifestObjects} from '../../manif
 import {maxInputBytes} from '../../release/input/parse-input.ts';
 import {hasGzipMagic} from '../../release/record/gzip.ts';
 import type {Session} from '../../session/types.ts';
-import {formatCount, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount} from '../../shared/format.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {decodeTextFile} from '../../shared/read-input.ts';
 import {fail, ok} from '../../shared/result.ts';

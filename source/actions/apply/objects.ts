@@ -23,7 +23,8 @@ import {
 } from '../../manifest/objects.ts';
 import {createFieldChange, type FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {formatCount, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount} from '../../shared/format.ts';
 import {asMapping, isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import {createPlannedResource, summarizeLiveResource} from '../plan/build.ts';

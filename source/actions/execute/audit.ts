@@ -7,7 +7,7 @@ import {backupPlanFileName, getBackupFileName, getResourceBackupPath} from '../.
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
 import {readReleaseJournal} from '../../session/journal.ts';
 import type {Session} from '../../session/types.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ProgressStep} from '../../shared/progress.ts';
 import {ok, type AppError, type Result} from '../../shared/result.ts';

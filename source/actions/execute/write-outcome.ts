@@ -5,7 +5,7 @@ import type {History} from '../../release/history/types.ts';
 import type {PlannedPatch, RecordPatch} from '../../release/storage/types.ts';
 import {isReversible} from '../../session/backups.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {resolveJsonPointer, toJsonPointer} from '../../shared/json-patch.ts';
 import {isJsonEqual, isJsonSuperset, type JsonValue} from '../../shared/json.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';

@@ -1,4 +1,5 @@
-import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import type {AppError, AppErrorCode} from '../../shared/result.ts';
 import {describeComparison} from '../execute/compare.ts';
 import type {HelmOutcome} from '../execute/helm-outcome.ts';

@@ -1,6 +1,7 @@
 import {findTransitiveDependencies, findTransitiveDependents, type Dependencies} from '../../config/types.ts';
 import {parseReleaseAddress} from '../../release/address.ts';
-import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {getContextToConfirm, listOwnersToConfirm, hashJson} from '../plan/build.ts';
 import {getPlanVerdict} from '../plan/types.ts';
 import {getAction, getGroupSupport} from '../registry.ts';

@@ -1,7 +1,7 @@
 /** Makes printed commands work when they are pasted into another shell. */
 import {quoteCommand} from '../../helm/command.ts';
 import type {ReleaseReference} from '../../release/history/types.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import type {Plan} from './types.ts';
 
 type CommandContext = {readonly release: Pick<ReleaseReference, 'driver'>; readonly clientDead?: string | null};

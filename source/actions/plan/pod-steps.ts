@@ -4,7 +4,7 @@ import type {ObjectPatch, PinnedResource} from '../../kubernetes/object-patch.ts
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {formatWorkload, getDesiredPods, getPartition, getStrategyType} from '../../kubernetes/workloads.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
 import type {Blocker} from './blocker.ts';
 import {restartAnnotation} from './build.ts';

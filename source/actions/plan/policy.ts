@@ -7,7 +7,8 @@ import {
 	type PolicySettingName,
 } from '../../config/policy.ts';
 import {hasConfiguredSettings} from '../../config/resolve-policy.ts';
-import {capitalize, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {capitalize, joinWithAnd} from '../../shared/format.ts';
 import {formatDuration} from '../../shared/time.ts';
 import {toolDisplayNames} from '../../triage/owners.ts';
 import type {HelmContext} from './context.ts';

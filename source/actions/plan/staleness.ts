@@ -1,7 +1,7 @@
 import {quoteCommand} from '../../helm/command.ts';
 import type {ClusterIdentity} from '../../kubernetes/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {isJsonEqual} from '../../shared/json.ts';
 import {listAffectedFields, listLostData} from './consequences.ts';
 import {type PinnedRecord, type Plan, type PlannedObject, listResourcePatches} from './types.ts';

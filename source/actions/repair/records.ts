@@ -1,7 +1,8 @@
 import {getRevisionsVisibleToHelm} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {formatCount, formatNumberRanges, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount, formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
 import {getMatchScore} from '../../triage/queries.ts';
 import {
 	deployedOffers,

@@ -8,7 +8,8 @@ import {getRemovedApisForRevision} from '../../release/history/rollback-target.t
 import type {History, ReleaseRecord, Revision} from '../../release/history/types.ts';
 import {rewriteRecord} from '../../release/record/encode.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {formatNumberRanges, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatNumberRanges, joinWithAnd} from '../../shared/format.ts';
 import {getOwnField, isMapping, type JsonValue, asList} from '../../shared/json.ts';
 import {
 	canMigrateInNewRevision,

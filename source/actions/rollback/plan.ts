@@ -1,7 +1,7 @@
 import {getPolicyFlags} from '../../config/policy.ts';
 import {buildHelmRollbackCommand} from '../../helm/command.ts';
 import type {ManifestChanges} from '../../manifest/objects.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {buildApplyNotes, describeSkippedDryRuns} from '../apply/notes.ts';
 import {predictApply} from '../apply/plan.ts';
 import {planRecreationSteps} from '../apply/recreate.ts';

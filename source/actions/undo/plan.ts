@@ -1,6 +1,6 @@
 import {getNamespace, isTerminating} from '../../kubernetes/fields.ts';
 import {isReversible} from '../../session/backups.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {asMapping, type JsonValue} from '../../shared/json.ts';
 import {notRequested, type MaybeKnown} from '../../shared/result.ts';
 import {createBackupStep, createCheckStep} from '../plan/build.ts';

@@ -5,7 +5,7 @@ import type {History, Revision} from '../../release/history/types.ts';
 import {rewriteJson} from '../../release/record/edit-json.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
 import {isReversible, type Backup} from '../../session/backups.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {type JsonValue, isJsonEqual, asMapping} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
 import type {PlanStep} from '../plan/types.ts';

@@ -1,6 +1,7 @@
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {describeCurrentReleaseState} from '../../session/journal.ts';
-import {capitalize, formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatOptionalRevision, listNewRevisions} from '../execute/concurrent-writes.ts';
 import {describeHelmFailure, type HelmResultEvaluator, type RemainingResource} from '../execute/helm-outcome.ts';
 import {listConfigBackups} from '../plan/backup.ts';

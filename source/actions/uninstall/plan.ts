@@ -1,7 +1,8 @@
 import {buildHelmUninstallCommand} from '../../helm/command.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {
 	buildBasePlan,
 	buildClientDeadNotes,

@@ -1,7 +1,8 @@
 import {getUninstallPolicy} from '../../manifest/objects.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {joinWithAnd} from '../../shared/format.ts';
 import {quoteTriageCommand} from '../plan/commands.ts';
 import {checkTargetNamespace} from '../preflight/flux.ts';
 import type {PlannedObject} from '../plan/types.ts';

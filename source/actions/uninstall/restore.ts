@@ -1,7 +1,8 @@
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {getPendingDeletion} from '../../triage/owners.ts';
 import {formatReleaseArgument, quoteTriageCommand} from '../plan/commands.ts';
 import {checkTargetNamespace} from '../preflight/flux.ts';

@@ -3,7 +3,8 @@ import {findRecordToRemove, getLastRevision, isMarkedDeployed} from '../../relea
 import {isPending, parseDescription} from '../../release/history/status.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {RecordPatch} from '../../release/storage/types.ts';
-import {compact, formatRecordLabel} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatRecordLabel} from '../../shared/format.ts';
 import {
 	buildClientDeadNotes,
 	buildClusterIdentityNotes,

@@ -4,7 +4,7 @@ import {buildJsonPatch, type ObjectPatch} from '../../kubernetes/object-patch.ts
 import type {Cluster} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {CachedSession} from '../../session/types.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {applyJsonPatch} from '../../shared/json-patch.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {ok, toKnown} from '../../shared/result.ts';

@@ -6,7 +6,7 @@ import type {Health} from '../../health/types.ts';
 import {getLastRevision, getRollbackTarget} from '../../release/history/revisions.ts';
 import type {History, Revision} from '../../release/history/types.ts';
 import type {Session} from '../../session/types.ts';
-import {compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
 import {isJsonSuperset} from '../../shared/json.ts';
 import {forwardProgress, mapPartials, type AsyncTask, neverAborted} from '../../shared/progress.ts';
 import {fail} from '../../shared/result.ts';

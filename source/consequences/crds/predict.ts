@@ -1,7 +1,8 @@
 /** Predicts what a change to a CRD does to its existing objects and their clients. */
 import {getUid, textAt} from '../../kubernetes/fields.ts';
 import {parseResourceAddress} from '../../manifest/address.ts';
-import {compareText, formatCount, joinWithAnd, compact} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {compareText, formatCount, joinWithAnd} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {crdGroupKind} from '../deletions.ts';
 import {describeEffect, getGroupKind} from '../lookup.ts';
