@@ -1,4 +1,5 @@
-import {appliesTo, selects} from '../../../graph/graph.ts';
+import {coversPort, isolates} from '../../../graph/network-policies.ts';
+import {selects} from '../../../graph/graph.ts';
 import {
 	findContainerPort,
 	listContainerPorts,
@@ -7,11 +8,10 @@ import {
 	isNumeric,
 	isHeadless,
 } from '../../../graph/ports.ts';
-import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {Cause} from '../../causes/types.ts';
-import {getAnnotations, getContainers, getPodTemplate, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {getAnnotations, getContainers, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
@@ -164,43 +164,23 @@ export function detectWrongTargetPort(facts: Facts, service: Service): Cause | n
 	});
 }
 
-function allowsPort(policy: ApiObject, pod: ApiObject, port: ApiObject): boolean {
-	const declared = findContainerPort(pod, port);
-	const number = Number(declared?.['containerPort'] ?? getTargetPort(port));
-	const matches = (allowed: ApiObject): boolean => {
-		const first = textAt(allowed, 'port');
-		return (
-			getProtocol(allowed) === getProtocol(port) &&
-			(first === null ||
-				first === declared?.['name'] ||
-				(Number(first) <= number && number <= Number(allowed['endPort'] ?? first)))
-		);
-	};
-
-	return listAt(policy, 'spec.ingress').some(
-		rule => listAt(rule, 'ports').length === 0 || listAt(rule, 'ports').some(item => matches(item)),
-	);
-}
-
 /** Clients are unknown, so this reports only a Service that no source at all may reach. */
 export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause | null {
 	const ports = listAt(service.live, 'spec.ports');
-	const isolates = (policy: ApiObject, pod: ApiObject): boolean =>
-		getStringList(objectAt(policy, 'spec'), 'policyTypes').includes('Ingress') &&
-		textAt(pod, 'spec.hostNetwork') !== 'true' &&
-		appliesTo(policy, pod);
 	const isBlocked = (servicePorts: readonly ApiObject[]): boolean =>
 		service.pods.every(pod => {
 			const policies = (listLive(facts, 'NetworkPolicy', service.namespace) ?? []).filter(policy =>
-				isolates(policy, pod),
+				isolates(policy, pod, 'Ingress'),
 			);
 			return (
 				policies.length > 0 &&
-				!policies.some(policy => servicePorts.some(port => allowsPort(policy, pod, port)))
+				!policies
+					.flatMap(policy => listAt(policy, 'spec.ingress'))
+					.some(rule => servicePorts.some(port => coversPort(rule, pod, port)))
 			);
 		});
 	const own = listReleaseResources(facts, 'NetworkPolicy').filter(
-		({live, namespace}) => namespace === service.namespace && isolates(live, service.pods[0]!),
+		({live, namespace}) => namespace === service.namespace && isolates(live, service.pods[0]!, 'Ingress'),
 	);
 	// A policy may close a secondary port on purpose, such as one for metrics, while another Service serves the pods.
 	const graph = getLiveGraph(facts);
