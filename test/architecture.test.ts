@@ -36,7 +36,8 @@ const layers = [
 
 /** Each stage of a diagnosis may import only earlier ones. The first entry includes what all stages share. */
 const triageStages = [
-	/^triage\/(?:(?:causes|collect|edits|facts|options|ownership|resources)\/|(?:changes|owners|prerequisites|request|revisions|types)\.ts)/v,
+	/^triage\/(?:(?:causes|collect|edits|facts|options|ownership|resources)\/|(?:changes|owners|prerequisites|request|revisions|timeline-entry|types)\.ts)/v,
+	/^triage\/evidence\//v,
 	/^triage\/detect\//v,
 	/^triage\/(?:link\/|verdict\.ts)/v,
 	/^triage\/blame\//v,
@@ -72,7 +73,7 @@ const systemAccess =
 
 /** Decisions: synchronous functions of collected facts. */
 const decisions =
-	/^(?:triage\/(?:causes|facts|options|detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
+	/^(?:triage\/(?:causes|facts|options|evidence|detect|link|blame|recommend|render)\/|release\/(?:history|record)\/|drift\/\w+\/|redact\/|config\/|tui\/(?:screens|modals|state)\/|actions\/.+\/(?:plan|preflight)\.ts)/v;
 
 const pureBuiltIns = new Set(['node:buffer', 'node:crypto', 'node:path', 'node:util', 'node:zlib']);
 

@@ -20,10 +20,7 @@ export type Outcome = {
 	readonly isInTimeline: boolean;
 };
 
-type Timeline = ReadonlyArray<{readonly changes: readonly Change[]}>;
-
-const listTimelineChanges = ({evidence}: Triage & {readonly evidence?: {readonly timeline: Timeline}}) =>
-	evidence?.timeline.flatMap(({changes}) => changes) ?? [];
+const listTimelineChanges = ({evidence}: Triage) => evidence.timeline.flatMap(({changes}) => changes);
 
 const isInside = (path: string, parent: string): boolean =>
 	path === parent || (parent !== '' && path.startsWith(parent) && '.['.includes(path.charAt(parent.length)));

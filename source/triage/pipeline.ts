@@ -27,6 +27,7 @@ import {readUpstream} from './resources/read-upstream.ts';
 import type {Facts, LogFacts, Triage} from './types.ts';
 import {readOrphanedResources, readRelatedClusterFacts} from './collect/cluster.ts';
 import {readLiveFacts} from './collect/live.ts';
+import {readSurroundings} from './collect/surroundings.ts';
 import {findLocalHelmRun, readRunners} from './collect/lock.ts';
 
 /**
@@ -215,12 +216,13 @@ async function* readClusterFacts(
 		readRelatedClusterFacts(session, loaded, signal, query.log),
 		collectSubjectFacts(session, loaded.history, signal),
 		query.findsClient === false ? notRequested : readRunners(session, loaded.history, signal),
+		query.followsDependencies === false ? null : readSurroundings(session, loaded.history, signal),
 	]);
 	// Pods are judged by the server's clock, as in the detectors.
 	const clock = {...session.clock, now: () => loaded.serverTime ?? session.clock.now()};
 	const live = yield* forwardProgress(readLiveFacts({...session, clock}, loaded, query.sampleLogs ?? true, signal));
-	const [context, subjectFacts, runners] = await others;
-	return {...(live.ok && live.value), ...context, ...subjectFacts, runners};
+	const [context, subjectFacts, runners, surroundings] = await others;
+	return {...(live.ok && live.value), ...context, ...subjectFacts, runners, surroundings};
 }
 
 /** Runs the same diagnosis on a release that this one depends on, without following its dependencies in turn. */
@@ -237,7 +239,7 @@ async function diagnoseUpstream(
 	const query = {...release, live: true, findsClient: false, followsDependencies: false};
 	const collected = await drainSteps(collectFactsForHistory(read.value.session, read.value.loaded, query, signal));
 	return collected.ok
-		? ok({history: collected.value.history, findings: triage(collected.value.facts).findings})
+		? ok({release, facts: collected.value.facts, findings: triage(collected.value.facts).findings})
 		: collected;
 }
 

@@ -25,7 +25,7 @@ import type {RunnerSearchResult, SampleComparison} from './facts/locks/types.ts'
 import type {ExternalOwner, OwnedObject, ReleaseAnnotatedResource} from './owners.ts';
 import type {Prerequisite} from './prerequisites.ts';
 import type {OptionRequest, ValueSetting} from './request.ts';
-import type {RelatedResources} from './resources/types.ts';
+import type {RelatedResources, Surroundings} from './resources/types.ts';
 
 export type Risk = 'low' | 'medium' | 'high';
 
@@ -39,11 +39,9 @@ export type Evidence = {
 	readonly revision: number | null;
 	/**
 	 * `log` is a line of a container log, `statement` comes from the user, `activity` from watching a lock, and `match`
-	 * from comparing live resources with a revision.
+	 * from comparing live resources with a revision. `status` repeats the state of a revision or of a failing resource.
 	 */
-	readonly kind?: 'log' | 'statement' | 'activity' | 'match';
-	/** The log entry that `what` quotes, as far as it is quoted. */
-	readonly logMessage?: string;
+	readonly kind?: 'log' | 'statement' | 'activity' | 'match' | 'status';
 	/** Set if it only says that this resource is not ready, which a cause says better. */
 	readonly unready?: Pick<ResourceReference, 'kind' | 'name'>;
 };
@@ -71,6 +69,8 @@ export type Impact = {readonly level: (typeof impactLevels)[number]; readonly su
 
 /** A change that touches the failing field. Its values are already redacted. */
 export type Change = {
+	/** Set if another release made the change. */
+	readonly release?: ReleaseAddress;
 	/** Null for a change made outside Helm. */
 	readonly revision: number | null;
 	/** The field manager behind a change made outside Helm, if known. */
@@ -90,6 +90,8 @@ export type Change = {
 	readonly age: string | null;
 	/** Example: `resources.limits.memory 1Gi → 64Mi`. */
 	readonly description: string;
+	/** The same in parts, for a change that the timeline shows: `resources.limits.memory` and `1Gi → 64Mi`. */
+	readonly parts?: {readonly subject: string; readonly transition: string};
 	/** How strongly the evidence points at this change. `cannot-tell` marks a mere candidate. */
 	readonly confidence?: Confidence;
 	readonly reason?: string;
@@ -123,6 +125,8 @@ export type Option = {
 	readonly undo: string;
 	/** The revision that the option acts on, such as a rollback target. */
 	readonly revision: number | null;
+	/** It undoes a change that nothing but its time ties to the failure. */
+	readonly isGuess?: boolean;
 	/** What the option does, for plans and further decisions. Absent for manual steps and kubectl commands. */
 	readonly request?: OptionRequest;
 	/** Alternative settings for this fix, among which a render decides. */
@@ -160,6 +164,8 @@ export type LiveHealth = {
 	}>;
 	readonly hooks: readonly LiveHook[];
 	readonly workloads?: readonly Workload[];
+	/** All in the namespaces of those workloads. */
+	readonly replicaSets?: readonly ApiObject[];
 	/** The pods, events and logs of those workloads that could not be read. */
 	readonly readErrors?: readonly ReadFailure[];
 };
@@ -168,6 +174,9 @@ export type LiveHealth = {
  * A log's source (`upgrade.log`, `standard input`) and its parsed errors, which may include those of other releases.
  */
 export type LogFacts = {readonly name: string; readonly findings: readonly ExplainFinding[]};
+
+/** Another release, with its own diagnosis. */
+export type Upstream = {readonly release: ReleaseAddress; readonly facts: Facts; readonly findings: readonly Finding[]};
 
 /** The immutable input to every detector. `MaybeKnown` keeps "not read" apart from "absent". */
 export type Facts = GitOpsSubjectFacts &
@@ -188,8 +197,9 @@ export type Facts = GitOpsSubjectFacts &
 		readonly health: MaybeKnown<LiveHealth>;
 		/** Collected only together with live resources. */
 		readonly related?: RelatedResources | null;
-		/** The other releases that failing applications depend on, by `NAMESPACE/NAME`, each with its own diagnosis. */
-		readonly upstreams?: ReadonlyMap<string, {readonly history: History; readonly findings: readonly Finding[]}>;
+		readonly surroundings?: Surroundings | null;
+		/** The other releases that failing applications depend on, by `NAMESPACE/NAME`. */
+		readonly upstreams?: ReadonlyMap<string, Upstream>;
 		/** The live owners of the resources in the latest revision, the deployed revision and the rollback target. */
 		readonly ownership: MaybeKnown<readonly OwnedObject[]>;
 		/** The APIs in stored manifests that the cluster no longer serves. */
@@ -254,6 +264,91 @@ export type Finding = {
 	readonly upstream?: ReleaseAddress;
 	/** How long the failing container ran before it last failed. */
 	readonly survivedMs?: number | null;
+	/** The log message that the title quotes in full. */
+	readonly quote?: string;
+	/** The topic of the setting that the title already states. */
+	readonly setting?: Setting['topic'];
+};
+
+export type Failure = {
+	/** `errors` is a workload that is ready, and `neighbor` one in the namespace that is not part of the release. */
+	readonly type: 'unready' | 'errors' | 'event' | 'neighbor';
+	/** From where requests come in to the resource that fails. */
+	readonly path: readonly ResourceReference[];
+	readonly status: string;
+};
+
+/** The lines of one container that differ only in numbers, addresses and IDs. */
+export type LogGroup = {
+	readonly resource: ResourceReference;
+	readonly container: string;
+	/** The latest line, redacted. */
+	readonly message: string;
+	readonly level: 'error' | 'warning' | 'access' | 'info';
+	/**
+	 * `new` needs an earlier log without it, and `old` predates the latest revision or the last day. `stopped` is
+	 * recurring work that has ended, and `past` anything else that has. `latest` is from a container that is not ready.
+	 */
+	readonly status: 'last-before-exit' | 'latest' | 'new' | 'current' | 'old' | 'stopped' | 'past';
+	readonly count: number;
+	readonly firstTime: number | null;
+	readonly lastTime: number | null;
+	/** Whether it is shown without being asked for. */
+	readonly isProminent: boolean;
+};
+
+/** A field that a symptom makes relevant. */
+export type Setting = {
+	readonly topic:
+		| 'pod-differs'
+		| 'stale-config'
+		| 'probe'
+		| 'user'
+		| 'permissions'
+		| 'declaration'
+		| 'call'
+		| 'replacement'
+		| 'certificate'
+		| 'outside';
+	/** The workload or other resource that it concerns. */
+	readonly resource: ResourceReference;
+	readonly summary: string;
+	/** Whether something else in the cluster disagrees with it. */
+	readonly isMismatch: boolean;
+};
+
+export type TimelineEvent = {
+	/** In milliseconds since the epoch, or null if it was not recorded. */
+	readonly time: number | null;
+	/** `write` and `rollout` are known only from the changed object. `failure` marks where the failure began. */
+	readonly source: 'revision' | 'edit' | 'write' | 'rollout' | 'pod' | 'node' | 'certificate' | 'action' | 'failure';
+	/** Set if it happened in another release. */
+	readonly release: ReleaseAddress | null;
+	readonly revision: number | null;
+	/** Examples: `revision 4`, `kubectl edit`, `first error`. */
+	readonly title: string;
+	/** The outcome, the chart version and the hooks of a revision. */
+	readonly notes: readonly string[];
+	/** The blamed ones come first, then the riskiest. */
+	readonly changes: ReadonlyArray<Change & {readonly isBlamed: boolean}>;
+	/** The number of further changed fields, or null if the revision was not compared. */
+	readonly omitted: number | null;
+};
+
+/** What was observed, by rules that know no application and no catalogue of causes. */
+export type ReleaseEvidence = {
+	/** The server time, or null if it is not known. */
+	readonly now: number | null;
+	readonly failing: readonly Failure[];
+	/** The most telling come first. */
+	readonly log: readonly LogGroup[];
+	/** The number of further log groups, all of a lower rank. */
+	readonly omittedLog: number;
+	/** Oldest first. */
+	readonly timeline: readonly TimelineEvent[];
+	readonly settings: readonly Setting[];
+	/** What could not be read about the surroundings of the release. */
+	readonly missing: readonly ReadFailure[];
 };
 
 type RevisionMatch = Omit<MatchScore, 'images'> & {
@@ -272,6 +367,7 @@ export type Triage = {
 	readonly observed: Verdict;
 	readonly workloads: ReadonlyArray<ResourceReference & Verdict & {readonly isYoung?: true}>;
 	readonly findings: readonly Finding[];
+	readonly evidence: ReleaseEvidence;
 	readonly recommended: Option | null;
 	/** Set if nothing visible fails. The changes are riskiest first, and the rollback is offered but not recommended. */
 	readonly lastUpgrade: {

@@ -90,7 +90,7 @@ describe('triage', () => {
 			triage.findings.map(({cause, severity}) => [cause?.resource.name ?? '', severity]),
 		);
 		// The gateway fails every request, which is an outage however old it is.
-		expect(severities).toMatchObject({worker: 'info', gateway: 'warning'});
+		expect(severities).toMatchObject({worker: 'info', gateway: 'critical'});
 	});
 
 	it.each([

@@ -2,24 +2,23 @@ import type {TeamNote, TeamNotes} from '../../config/types.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
-import {formatChange} from '../../triage/changes.ts';
 import {formatNeeds} from '../../triage/prerequisites.ts';
 import {
 	confidenceLabels,
 	describeChecks,
-	formatUnchecked,
 	getHealthVerdict,
 	listFindingSections,
-	listLastChanges,
 	listOptions,
 	type OptionView,
 } from '../../triage/render/view.ts';
-import type {Change, Finding, Option, ResourceReference, Triage} from '../../triage/types.ts';
+import type {Finding, Option, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, severityTones} from './color.ts';
 import {serializeLock, serializeVerdict} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';
 import {wrapLine, joinLines, joinBlocks, getTextWidth, formatSection, type Lines} from './layout.ts';
 import type {Output, SafeJson} from './output.ts';
+import {countHiddenChanges, listRows} from '../../triage/render/rows.ts';
+import {formatRows, serializeChange, serializeEvidence, serializeResource} from './evidence.ts';
 
 type LiveRevisionMatch = Triage['match'][number];
 
@@ -108,6 +107,7 @@ export function serializeTriage(triage: Triage, output: Output, notes: TeamNotes
 			observed: serializeVerdict(workload, output),
 		})),
 		findings: findings.map(finding => serializeTriageFinding(finding, output, notes.get(finding.row) ?? null)),
+		evidence: serializeEvidence(triage.evidence, output),
 		recommended: recommended && serializeTriageOption(recommended, output),
 		unknown: triage.unknown.map(({what, verb}) => ({what: output.text(what), verb: output.text(verb)})),
 		lock: serializeLock(triage.lock, output),
@@ -122,26 +122,6 @@ export function serializeTriage(triage: Triage, output: Output, notes: TeamNotes
 		},
 	};
 }
-
-const serializeResource = ({kind, namespace, name}: ResourceReference, output: Output): SafeJson => ({
-	kind: output.name(kind),
-	namespace: output.name(namespace),
-	name: output.name(name),
-});
-
-const serializeChange = (change: Change, output: Output): SafeJson => ({
-	revision: change.revision,
-	manager: output.text(change.manager),
-	time: output.text(change.time),
-	resource: serializeResource(change.resource, output),
-	path: output.text(change.path),
-	valuePath: output.text(change.valuePath),
-	before: output.text(change.before),
-	after: output.text(change.after),
-	summary: output.text(formatChange(change)),
-	confidence: safeLiteral(change.confidence ?? 'likely'),
-	reason: output.text(change.reason ?? null),
-});
 
 const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote | null): SafeJson => {
 	const {row, severity, confidence, title, cause, impact, changes = [], upstream, evidence, options, avoid} = finding;
@@ -170,7 +150,10 @@ const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote
 	};
 };
 
-const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: Option, output: Output): SafeJson => ({
+const serializeTriageOption = (
+	{id, title, risk, command, needs, effect, undo, isGuess = false}: Option,
+	output: Output,
+): SafeJson => ({
 	id: safeLiteral(id),
 	title: output.text(title),
 	risk: safeLiteral(risk),
@@ -178,6 +161,7 @@ const serializeTriageOption = ({id, title, risk, command, needs, effect, undo}: 
 	needs: output.text(formatNeeds(needs)),
 	effect: output.text(effect),
 	undo: output.text(undo),
+	guess: isGuess,
 });
 
 /** Puts the release above the blocks, and blank lines between them. */
@@ -233,16 +217,10 @@ const describeInFull = ({needs, effect, undo}: Option): readonly string[] => [
 	`undo: ${undo}`,
 ];
 
-export function formatLastUpgrade(triage: Triage, output: Output, limit?: number): Lines {
-	const section = listLastChanges(triage, limit);
-	const rollback = triage.lastUpgrade?.rollback;
-	const options = listOptions({options: rollback ? [rollback] : [], recommended: null});
-	return section === null
-		? []
-		: [
-				...formatSection(section.label, section.lines, output),
-				...formatOptions(options, option => describeInFull(option).slice(0, -1), output),
-			];
+/** If nothing visible fails, the rollback of the last upgrade is offered but not recommended. */
+export function formatLastUpgrade({lastUpgrade}: Triage, output: Output): Lines {
+	const options = listOptions({options: lastUpgrade?.rollback ? [lastUpgrade.rollback] : [], recommended: null});
+	return formatOptions(options, option => describeInFull(option).slice(0, -1), output);
 }
 
 /** Formats each finding with all of its evidence and options. */
@@ -264,10 +242,10 @@ export function formatTriage(triage: Triage, output: Output, notes: TeamNotes): 
 		[
 			formatHealth(triage, output),
 			...findings,
+			formatRows(countHiddenChanges(listRows(triage, triage.findings[0], true)), output),
 			formatLastUpgrade(triage, output),
 			formatSection('Revisions compared with live state', formatRevisionMatches(triage.match), output),
 			formatSection('Rollback target', formatRollbackTarget(triage), output),
-			formatSection('Not checked', formatUnchecked(triage), output),
 		],
 		output,
 	);

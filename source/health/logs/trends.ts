@@ -199,7 +199,11 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 	const isFailing = areRequestsFailing(requests, failedRequests, window);
 	const [series, errors] =
 		isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, sustained ?? logged];
-	const causes = [isFailing ? essential : sustained, essential, logged].find(items => (items?.length ?? 0) > 0);
+	// What looks like the mistake of a client cannot raise an alarm, but may explain requests that fail.
+	const dismissed = entries.filter(entry => isFailing && entry.request === null && isError(entry));
+	const causes = [isFailing ? essential : sustained, essential, logged, dismissed].find(
+		items => (items?.length ?? 0) > 0,
+	);
 	return errors.length === 0
 		? null
 		: {

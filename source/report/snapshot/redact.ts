@@ -14,6 +14,7 @@ import {decodeBase64Text, fingerprintPattern, isAlreadyMasked} from '../../redac
 import type {Redactor} from '../../redact/types.ts';
 import {parseReleaseJson} from '../../release/record/decode-payload.ts';
 import {foldKeyCase} from '../../release/record/schema.ts';
+import {formatSavedValidity, readValidity} from '../../shared/certificates.ts';
 import {
 	asMapping,
 	getStringField,
@@ -151,6 +152,11 @@ class SnapshotRedactor {
 		}
 
 		this.#secrets.set(fingerprint, secret.trim());
+		const validity = readValidity(secret);
+		if (validity !== null) {
+			return `${this.#placeholder(secret)} ${formatSavedValidity(validity)}\n`;
+		}
+
 		// The same check skips files, URLs and salted hashes. A line break marks them.
 		return this.#placeholder(secret) + (/\n|:\/\/|\$2[aby]\$/u.test(secret) ? '\n' : '');
 	}

@@ -13,7 +13,7 @@ import {getStoredGraph, buildRevisionGraph} from '../resources/graphs.ts';
 import {getReleaseResources} from '../revisions.ts';
 import type {Facts} from '../types.ts';
 import {isSameResource} from '../facts/workloads.ts';
-import {listFieldChanges, type SuspectChange} from './field-changes.ts';
+import {listFieldChanges, type SuspectChange} from '../evidence/field-changes.ts';
 
 /** Each trial builds a graph. */
 const maxTrials = 100;
@@ -74,12 +74,17 @@ function findBreakingChanges(facts: Facts, pair: ReleasePair): readonly SuspectC
 		buildRevisionGraph(facts, objects, pair),
 		objects,
 	);
-	const isNamed = ({suspect: {resource}}: SuspectChange): boolean =>
-		regressions.some(({message}) => message.includes(`${resource.kind}/${resource.name}`));
+	const earlier = getStoredGraph(pair.before);
+	const involved = regressions.flatMap(({resource}) => [
+		resource,
+		...earlier.edgesFrom(earlier.find(resource) ?? {}).map(({to}) => to),
+	]);
+	const isInvolved = ({suspect}: SuspectChange): boolean =>
+		involved.some(resource => isSameResource(resource, suspect.resource));
 	const fields = regressions.length === 0 ? [] : listAllChanges(facts, pair).filter(field => !isMetadata(field));
 	// The lines of a file are undone together.
 	const trials = Map.groupBy(
-		fields.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a))),
+		fields.toSorted((a, b) => Number(isInvolved(b)) - Number(isInvolved(a))),
 		({path}) => path,
 	);
 	return [...trials.values()].slice(0, maxTrials).flatMap(lines => {

@@ -6,39 +6,69 @@ import {readChartFiles} from '../../release/record/chart-files.ts';
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
 import type {LocatedChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
-import {isJsonEqual, type JsonValue} from '../../shared/json.ts';
+import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
 import {formatValuePath} from '../../values/paths.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {Blame} from '../causes/types.ts';
+import {isStoredIn} from '../resources/graphs.ts';
 import {findStoredDocument} from '../resources/lookup.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Facts, ResourceReference} from '../types.ts';
-import {flattenChange, formatValue, splitIntoEdits, type SuspectChange} from './field-changes.ts';
+import {flattenChange, formatValue, splitIntoEdits, type SuspectChange} from '../evidence/field-changes.ts';
 import type {RankedChange} from './rank.ts';
 
 const maxInlineValueLength = 100;
 
-type DescribedChanges = Pick<Blame, 'changes' | 'values'>;
+type DescribedChanges = Pick<Blame, 'changes' | 'values'> & {readonly changedValueCount: number};
 
-function formatEdit({before, after, line}: SuspectChange['edit']): string {
-	const verb =
-		before === null && after !== null ? 'added' : after === null && before !== null ? 'removed' : 'changed';
-	const sides = [before, after].map(side => (side === '' ? '""' : (side ?? '(unset)')));
-	if (before === after || sides.some(side => side.length > maxInlineValueLength || side.includes('\n'))) {
-		return line === null ? verb : `line ${line} ${verb}`;
-	}
+const maxExcerptLength = 60;
+const contextLength = 12;
 
-	if (line === null) {
-		return sides.join(' → ');
-	}
+const toExcerpt = (text: string): string =>
+	text.length > maxExcerptLength ? `${text.slice(0, maxExcerptLength).toWellFormed()}…` : text;
 
-	return verb === 'changed' ? `line ${line}: ${sides.join(' → ')}` : `line ${line} ${verb}: ${after ?? before}`;
+/** Cuts what two long values have in common, so that the part that changes is shown. */
+function trimCommon(before: string, after: string): readonly string[] {
+	const countCommon = (a: string[], b: string[]): number => {
+		const index = a.findIndex((character, position) => character !== b[position]);
+		return Math.max(0, (index === -1 ? a.length : index) - contextLength);
+	};
+
+	const start = countCommon([...before], [...after]);
+	const [a, b] = [[...before].slice(start), [...after].slice(start)];
+	const end = countCommon(a.toReversed(), b.toReversed());
+	return [a, b].map(
+		side => (start > 0 ? '…' : '') + toExcerpt(side.slice(0, side.length - end).join('') + (end > 0 ? '…' : '')),
+	);
 }
+
+export function formatEdit({before, after, line}: SuspectChange['edit']): string {
+	const place = line === null ? '' : `line ${line}`;
+	const [oldText, newText] = [before, after].map(side => (side === '' ? '""' : side?.replaceAll(/\s*\n\s*/gu, ' ')));
+	if (oldText === newText) {
+		return `${place} changed`.trim();
+	}
+
+	if (oldText === undefined || newText === undefined) {
+		const text = (oldText ?? newText)!;
+		const isLong = text.length > maxInlineValueLength;
+		return line === null && !isLong
+			? `${oldText ?? '(unset)'} → ${newText ?? '(unset)'}`
+			: `${place} ${oldText === undefined ? 'added' : 'removed'}: ${isLong ? toExcerpt(text) : text}`.trim();
+	}
+
+	const isLong = Math.max(oldText.length, newText.length) > maxInlineValueLength;
+	return (place && `${place}: `) + (isLong ? trimCommon(oldText, newText) : [oldText, newText]).join(' → ');
+}
+
+/** The path of a variable already has its name. */
+const withoutName = (value: JsonValue): JsonValue =>
+	isMapping(value) && Object.keys(value).toSorted().join(' ') === 'name value' ? value['value']! : value;
 
 /** Reduces multi-line values, such as configuration files, to the first line that differs. */
 export const formatTransition = (before: JsonValue, after: JsonValue): string =>
-	formatEdit(splitIntoEdits(formatValue(before), formatValue(after))[0]!);
+	formatEdit(splitIntoEdits(formatValue(withoutName(before)), formatValue(withoutName(after)))[0]!);
 
 export const formatField = (resource: ResourceReference, path: FieldPath): string =>
 	(
@@ -173,7 +203,7 @@ export function describeRevisionChanges(
 		const transition = isLine
 			? formatEdit(edit) + (tiedLines > 1 ? `, one of ${tiedLines} changed lines` : '')
 			: field.path.length === 0 && subject !== valuePath
-				? field.change
+				? field.change + (field.change === 'added' && !isStoredIn(release, resource) ? ' as a hook' : '')
 				: formatTransition(displayed.before, displayed.after);
 		return {
 			revision: revision.revision,
@@ -187,12 +217,14 @@ export function describeRevisionChanges(
 			author: `Revision ${revision.revision}`,
 			age: formatChangeAge(facts, time),
 			description: `${subject} ${transition}${origin}`,
+			parts: {subject: subject!, transition},
 			confidence,
 			reason,
 		};
 	});
 	return {
 		changes,
+		changedValueCount: valueChanges.length,
 		// A getter, because `hasSameTemplates` parses two release records and some callers need only `changes`.
 		get values() {
 			// If only one Helm value changed and the templates did not, that value caused every changed field.

@@ -6,7 +6,7 @@ import {isApiObject} from '../../shared/json.ts';
 import {getAllContainers, getPodTemplate, listAt, textAt} from '../../kubernetes/fields.ts';
 import {failureKinds, listPaths, mentionsPath, type FailureKind} from '../facts/failure-kinds.ts';
 import {commonWords} from './common-words.ts';
-import {formatValue, isArgument, readArguments, type SuspectChange} from './field-changes.ts';
+import {formatValue, isArgument, readArguments, type SuspectChange} from '../evidence/field-changes.ts';
 import {findSlip, isTuning} from './slips.ts';
 import {thresholds, weights} from './weights.ts';
 
@@ -16,6 +16,8 @@ export type RankedChange = SuspectChange & {
 	readonly tiedLines: number;
 	readonly confidence: Confidence;
 	readonly reason: string;
+	/** Only the kind of failure speaks for it, which orders candidates but proves nothing. */
+	readonly isOnlyOfKind?: boolean;
 };
 
 type Clue = {readonly score: number; readonly reason: string};
@@ -95,6 +97,10 @@ function getSettingName(field: SuspectChange): string {
 	if (typeof index === 'number') {
 		const previous = lookupField(documents.after?.value ?? null, [...path.slice(0, -1), index - 1])?.value ?? null;
 		return /^--([\w.-]+)$/u.exec(formatValue(previous) ?? '')?.[1] ?? '';
+	}
+
+	if (suspect.resource.kind === 'ServiceAccount' && typeof index === 'string') {
+		return index;
 	}
 
 	return path.length === 0
@@ -246,11 +252,11 @@ function findKindClues(field: SuspectChange, {kinds, text: error}: ParsedError):
 
 	const text = toSettingText(field);
 	const bestScore = field.path.at(-1) === 'image' ? weights.kind.image : weights.kind.setting;
-	return kinds.flatMap(({label, settings, neighborSettings}) => {
+	return kinds.flatMap(({settings, neighborSettings}) => {
 		const patterns = field.suspect.relation === 'neighbor' ? [neighborSettings] : settings;
 		const index = patterns.findIndex(pattern => pattern?.test(text));
 		const score = bestScore + index * weights.kind.perLessSpecificPattern;
-		return index === -1 ? [] : [{score, reason: `this setting can cause ${label}`}];
+		return index === -1 ? [] : [{score, reason: ''}];
 	});
 }
 
@@ -293,12 +299,16 @@ function getBaseScore(field: SuspectChange): number {
 		: weights.input.changed;
 }
 
-const isUnmentionedNewVariable = ({change, path, reason}: SuspectChange & Clue): boolean =>
-	change === 'added' && reason === '' && /\.env(?:\[[^\]]+\])?$/u.test(formatFieldPath(path));
+const isUnmentionedNewVariable = ({change, path, reason, isOnlyOfKind}: Omit<RankedChange, 'confidence'>): boolean =>
+	change === 'added' && reason === '' && !isOnlyOfKind && /\.env(?:\[[^\]]+\])?$/u.test(formatFieldPath(path));
 
 const findBest = (clues: readonly Clue[]): readonly Clue[] => clues.toSorted((a, b) => b.score - a.score).slice(0, 1);
 
-function scoreChange(field: SuspectChange, error: ParsedError, isApplicationError: boolean): Clue {
+function scoreChange(
+	field: SuspectChange,
+	error: ParsedError,
+	isApplicationError: boolean,
+): Clue & Pick<RankedChange, 'isOnlyOfKind'> {
 	const {suspect, edit, path, regression} = field;
 	const isHarmless = isRelaxed(field) || (edit.line !== null && isComment(edit.before) && isComment(edit.after));
 	if (isApplicationError && isHarmless && regression === undefined) {
@@ -323,12 +333,12 @@ function scoreChange(field: SuspectChange, error: ParsedError, isApplicationErro
 			: []),
 	];
 	const slip = findSlip(field);
+	const prior = slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : weights.slip;
+	const stated = clues.filter(({reason}) => reason !== '');
 	return {
-		score: clues.reduce(
-			(sum, {score}) => sum + score,
-			slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : weights.slip,
-		),
-		reason: findBest(clues)[0]?.reason ?? slip ?? '',
+		score: clues.reduce((sum, {score}) => sum + score, prior),
+		reason: findBest(stated)[0]?.reason ?? slip ?? '',
+		isOnlyOfKind: kind.length > 0 && stated.length === 0,
 	};
 }
 
@@ -336,10 +346,10 @@ function scoreChange(field: SuspectChange, error: ParsedError, isApplicationErro
  * Returns the changes that the evidence points at, best first and once per field. If it points at none, returns the
  * inputs of the failing container as candidates.
  */
-export function rankChanges(
-	fields: readonly SuspectChange[],
+export function rankChanges<Field extends SuspectChange>(
+	fields: readonly Field[],
 	{text, isApplication}: {readonly text: string; readonly isApplication: boolean},
-): readonly RankedChange[] {
+): ReadonlyArray<Field & RankedChange> {
 	const error = parseError(text);
 	const scored = fields
 		.map(field => ({...field, ...scoreChange(field, error, isApplication)}))
@@ -363,15 +373,19 @@ export function rankChanges(
 	if (likely.length > 0) {
 		// The kind of failure alone cannot choose between unrelated settings.
 		const isAmbiguous = likely[0]!.score < thresholds.specific && likely.length > maxLikelyChanges;
-		return likely.map(field => ({...field, confidence: isAmbiguous ? 'cannot-tell' : 'likely'}));
+		return likely.map(field => ({
+			...field,
+			confidence: isAmbiguous || field.isOnlyOfKind ? 'cannot-tell' : 'likely',
+		}));
 	}
 
 	// A program that rejects a new variable names it, so one that nothing mentions yields to any other change.
 	const inputs = ranked.filter(field => field.suspect.relation !== 'neighbor' || findSlip(field) !== null);
 	const others = inputs.filter(field => !isUnmentionedNewVariable(field));
-	const candidates = others.some(({score}) => score > 0) ? others : inputs;
+	const risky = others.filter(({score}) => score > 0);
+	const candidates = risky.length > 0 ? risky : inputs;
 	return candidates.map(field =>
-		candidates.length === 1 && field.score > 0 && field.suspect.relation !== 'neighbor'
+		(risky.length > 0 ? others : inputs).length === 1 && field.score > 0 && field.suspect.relation !== 'neighbor'
 			? {...field, confidence: 'likely', reason: 'it is the only change to the failing container'}
 			: {...field, confidence: 'cannot-tell', reason: findSlip(field) ?? 'nothing in the error points at it'},
 	);

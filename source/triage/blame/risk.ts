@@ -1,21 +1,16 @@
-/** Ranks the changes of the last upgrade when there is no error to compare them with. */
+/** Ranks changes when there is no error to compare them with. */
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatResource} from '../causes/cause.ts';
-import {listRecentRevisions} from '../revisions.ts';
-import {listBreakingChanges, listAllChanges} from './breaking-changes.ts';
-import {describeRevisionChanges} from './describe.ts';
-import type {SuspectChange} from './field-changes.ts';
+import type {SuspectChange} from '../evidence/field-changes.ts';
 import type {RankedChange} from './rank.ts';
 import {findSlip, isTuning} from './slips.ts';
-import type {Facts, Change} from '../types.ts';
 import {weights} from './weights.ts';
 
-const maxListedChanges = 10;
 const {risk} = weights;
 
 /** The first pattern that matches `KIND PATH` and the changed text applies. A score of zero is not worth listing. */
 const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: string]> = [
-	[/checksum|restartedAt|template\.metadata\.labels\S*(?:chart|version)/u, 0, ''],
+	[/^\w+ \S*metadata\.(?:annotations\S*(?:checksum|restartedAt)|labels\S*(?:chart|version))/u, 0, ''],
 	[/log.?level|verbos/iu, risk.routine, 'it changes logging'],
 	[
 		/^(?!Ingress|Service )\w+ \S*metadata\.|\.resources\.requests|Probe\.\w+(?:Seconds|Threshold)|\.description/u,
@@ -76,17 +71,9 @@ function assess(field: SuspectChange): RankedChange {
 	return rate(isTuned ? risk.tunedConfiguration : prior, effect);
 }
 
-/** Lists what the latest revision changed since the last successful one, riskiest first. */
-export function listRiskyChanges(facts: Facts): readonly Change[] {
-	const revisions = listRecentRevisions(facts.history);
-	const index = revisions.findIndex(({revision}, position) => position > 0 && revision.completed === true);
-	const [latest, baseline] = [revisions[0], revisions[index]];
-	if (latest === undefined || baseline === undefined) {
-		return [];
-	}
-
-	const pair = {before: baseline.release, after: latest.release};
-	const assessed = [...listBreakingChanges(facts, pair), ...listAllChanges(facts, pair)]
+/** Lists each changed field once, riskiest first. */
+export function rankByRisk(fields: readonly SuspectChange[]): readonly RankedChange[] {
+	const assessed = fields
 		.map(field => assess(field))
 		.filter(({score}) => score > 0)
 		.toSorted((a, b) => b.score - a.score);
@@ -94,10 +81,8 @@ export function listRiskyChanges(facts: Facts): readonly Change[] {
 		assessed,
 		({suspect, path}) => `${formatResource(suspect.resource)} ${formatFieldPath(path)}`,
 	);
-	const ranked = [...byField.values()]
-		.slice(0, maxListedChanges)
-		.map(lines => ({...lines[0]!, tiedLines: new Set(lines.map(({edit}) => JSON.stringify(edit))).size}));
-	return ranked.length === 0
-		? []
-		: describeRevisionChanges(facts, ranked, baseline, revisions.slice(0, index)).changes;
+	return Array.from(byField.values(), lines => ({
+		...lines[0]!,
+		tiedLines: new Set(lines.map(({edit}) => JSON.stringify(edit))).size,
+	}));
 }

@@ -12,7 +12,7 @@ import {getPodTemplate, listAt} from '../../kubernetes/fields.ts';
 import {getStoredGraph} from '../resources/graphs.ts';
 import {findStoredDocument} from '../resources/lookup.ts';
 import type {ResourceReference} from '../types.ts';
-import type {ScopedSuspect} from './field-changes.ts';
+import type {ScopedSuspect} from '../evidence/field-changes.ts';
 
 const containerInputs =
 	'image$|command|args|env|volumeMounts|securityContext|resources|workingDir|lifecycle|[a-z]+Probe';
@@ -74,6 +74,11 @@ export function listApplicationSuspects(
 	const inputs = [
 		...paths.map(path => ({resource: workload, path})),
 		...listConfigSuspects(graph, stored, container),
+		// The annotations of a ServiceAccount give it a cloud identity.
+		...graph
+			.edgesFrom(stored, 'service-account')
+			.filter(({targets}) => targets.length > 0)
+			.map(({to}) => ({resource: to, path: /^(?!metadata\.labels)/u})),
 	];
 	const servers = new Set([
 		...listAddresses(text, workload.namespace).flatMap(({service}) => service?.name ?? []),

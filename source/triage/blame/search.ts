@@ -1,15 +1,9 @@
-/** Searches revisions and manual edits for the changes that fit a failure. */
-import {getSidePath} from '../../drift/location.ts';
-import {isPersonManager} from '../../drift/managed-fields/managers.ts';
-import {createDriftRedactors} from '../../drift/redact.ts';
-import {getLastRevision} from '../../release/history/revisions.ts';
+/** Searches the timeline for the changes that fit a failure. */
 import {formatFieldPath} from '../../shared/field-path.ts';
-import {notRequested} from '../../shared/result.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {isSameResource, listLiveResources} from '../facts/workloads.ts';
 import {formatResource} from '../causes/cause.ts';
-import {wasDeletedByPlan} from '../facts/unfinished-plan.ts';
-import type {Cause, Suspect, Blame, ManualEdit, ChangeSearch} from '../causes/types.ts';
+import type {Cause, Suspect, Blame, ChangeSearch} from '../causes/types.ts';
 import {
 	isRollback,
 	getCreationTime,
@@ -17,30 +11,22 @@ import {
 	maxFailureDelayMs,
 	type DecodedRevision,
 } from '../revisions.ts';
-import type {Change, Facts, ResourceReference} from '../types.ts';
+import type {Facts} from '../types.ts';
 import {addBreakingChanges} from './breaking-changes.ts';
-import {describeRevisionChanges, formatField, formatTransition, formatChangeAge} from './describe.ts';
+import {describeRevisionChanges} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../facts/failure-kinds.ts';
-import {formatValue, listFieldChanges, touches, type SuspectChange, type ScopedSuspect} from './field-changes.ts';
+import {listFieldChanges, type SuspectChange, type ScopedSuspect} from '../evidence/field-changes.ts';
+import {chooseCandidate, getError, noBlame, weighEvidence, type Candidate} from './candidate.ts';
+import {blameEdits} from './edits.ts';
+import {describeEntry} from './entries.ts';
+import {blameServer, listServerCandidates} from './servers.ts';
 import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
 import {rankChanges, type RankedChange} from './rank.ts';
-import {listApplicationSuspects, listServerSuspects} from './scope.ts';
+import {listApplicationSuspects} from './scope.ts';
 import {thresholds} from './weights.ts';
-
-const noBlame: Blame = {
-	changes: [],
-	edits: [],
-	baselines: [],
-	values: [],
-	survivesRollback: null,
-	causedByRollback: false,
-};
 
 const isBaseline = ({revision}: DecodedRevision): boolean =>
 	revision.completed === true && revision.seenFailing === undefined;
-
-const getError = ({error, summary}: Cause): NonNullable<Cause['error']> =>
-	error ?? {text: summary, pod: null, container: null, isApplication: false};
 
 function listSuspects(cause: Cause, revisions: readonly DecodedRevision[]): readonly ScopedSuspect[] {
 	const error = getError(cause);
@@ -51,65 +37,15 @@ function listSuspects(cause: Cause, revisions: readonly DecodedRevision[]): read
 	];
 }
 
-function findManualEdits(facts: Facts, cause: Cause): readonly ManualEdit[] {
-	const {since} = cause;
+/** An edit of a neighbor counts only if the error points at that resource. */
+function listEditSuspects(facts: Facts, cause: Cause): readonly ScopedSuspect[] {
 	const words = new Set(getError(cause).text.split(/[^\w-]+/u));
-	const suspects = listSuspects(cause, listRecentRevisions(facts.history).slice(0, 1)).filter(
+	return listSuspects(cause, listRecentRevisions(facts.history).slice(0, 1)).filter(
 		({relation, resource: {kind, name}}) =>
 			relation !== 'neighbor' ||
 			(kind === 'Service' && words.has(name)) ||
 			(kind.includes('Role') && words.has('forbidden')),
 	);
-	// After a failed operation, a difference may only mean that Helm did not get to the resource.
-	const isApplied = getLastRevision(facts.history)?.status === 'deployed';
-	const resources = listLiveResources(facts).filter(resource => !wasDeletedByPlan(facts, resource));
-	return resources.flatMap(resource => {
-		const edits: ReadonlyArray<Omit<ManualEdit, 'resource'>> =
-			resource.state === 'missing'
-				? [{path: [], change: 'removed', before: null, after: null, blame: null}]
-				: [
-						...resource.changes,
-						...resource.extras.filter(
-							({blame, after}) =>
-								isPersonManager(blame?.manager) && !JSON.stringify(after).includes('/restartedAt'),
-						),
-					];
-		return edits
-			.filter(
-				({path, blame}) =>
-					(isApplied || isPersonManager(blame?.manager)) &&
-					blame?.manager !== 'helm' &&
-					(parseTimestamp(blame?.time ?? null) ?? 0) <= (since ?? Infinity) &&
-					suspects.some(
-						suspect => isSameResource(suspect.resource, resource) && touches(suspect, path, resource.live),
-					),
-			)
-			.map(edit => ({...edit, resource}));
-	});
-}
-
-function describeManualEdit(facts: Facts, edit: ManualEdit): Change {
-	const {resource, path, blame} = edit;
-	const redact = createDriftRedactors(facts.redactor, resource);
-	const [before, after] = [
-		formatValue(redact.stored(getSidePath(edit, 'before'), edit.before)),
-		formatValue(redact.live(getSidePath(edit, 'after'), edit.after)),
-	];
-	const {kind, namespace, name} = resource;
-	const time = blame?.time ?? null;
-	return {
-		revision: null,
-		manager: blame?.manager ?? null,
-		time,
-		resource: {kind, namespace, name},
-		path: formatFieldPath(path),
-		valuePath: null,
-		before,
-		after,
-		author: blame?.label ?? blame?.manager ?? 'Outside Helm',
-		age: formatChangeAge(facts, time),
-		description: `${formatField(resource, path)} ${path.length === 0 ? 'deleted' : formatTransition(before, after)}`,
-	};
 }
 
 /** A change that Helm never applied, or that was overwritten, cannot be the cause. */
@@ -152,12 +88,12 @@ function findComparison(facts: Facts, cause: Cause, revisions: readonly DecodedR
 	return nearest;
 }
 
-function searchRevisions(facts: Facts, cause: Cause): Blame {
+function searchRevisions(facts: Facts, cause: Cause): Candidate | null {
 	const {since = null, wasHealthy = false} = cause;
 	const revisions = listRecentRevisions(facts.history, since);
 	const comparison = findComparison(facts, cause, revisions);
 	if (comparison === null) {
-		return noBlame;
+		return null;
 	}
 
 	const {baseline, ranked} = comparison;
@@ -168,7 +104,7 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 		({time}) => !wasHealthy || (since ?? facts.now ?? 0) - (parseTimestamp(time) ?? Infinity) <= maxFailureDelayMs,
 	);
 	if (changes.length === 0) {
-		return noBlame;
+		return null;
 	}
 
 	const causedByRollback =
@@ -179,10 +115,14 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 		causedByRollback || servesOnlyOldVersion(facts, cause, baseline) ? null : findMigration(facts, baseline, later);
 	const unfinished = findUnfinishedMigration(facts, baseline);
 	const isUnsafeDowngrade = migration !== null && changes.some(({path}) => path.endsWith('.image'));
-	return {
+	// Of several candidates, or of routine changes, most are harmless, and none is offered for restoring.
+	const isSingledOut =
+		changes.every(({confidence}) => confidence !== 'cannot-tell') || described.changedValueCount === 1;
+	const blame = {
 		changes,
 		edits: [],
-		values: changes.length === described.changes.length && !isUnsafeDowngrade ? described.values : [],
+		values:
+			changes.length === described.changes.length && !isUnsafeDowngrade && isSingledOut ? described.values : [],
 		baselines: revisions.slice(index).filter(revision => isBaseline(revision)),
 		survivesRollback: migration,
 		...(unfinished && {
@@ -191,6 +131,7 @@ function searchRevisions(facts: Facts, cause: Cause): Blame {
 		causedByRollback,
 		isByElimination: ranked[0]!.score < thresholds.likely,
 	};
+	return {blame, weight: weighEvidence(cause, ranked[0]!), time: parseTimestamp(changes[0]!.time) ?? 0};
 }
 
 function blameRejection(facts: Facts, suspect: Suspect): Blame {
@@ -211,57 +152,33 @@ function blameRejection(facts: Facts, suspect: Suspect): Blame {
 }
 
 function findLatestChanges(facts: Facts, cause: Cause): Blame {
+	if (cause.blame !== undefined) {
+		return cause.blame;
+	}
+
 	if (cause.changes !== undefined || (cause.suspects.length === 0 && !getError(cause).isApplication)) {
 		return {...noBlame, changes: cause.changes ?? []};
 	}
 
-	const revision = searchRevisions(facts, cause);
-	const revisionTime = parseTimestamp(revision.changes[0]?.time ?? null) ?? 0;
-	const edits = findManualEdits(facts, cause).filter(
-		({blame}) => (parseTimestamp(blame?.time ?? null) ?? Infinity) >= revisionTime,
+	const candidates = [
+		blameEdits(facts, cause, listEditSuspects(facts, cause)),
+		searchRevisions(facts, cause),
+		...listServerCandidates(facts, cause),
+	];
+	return chooseCandidate(
+		facts,
+		cause,
+		candidates.filter(candidate => candidate !== null),
 	);
-	return edits.length > 0
-		? {...noBlame, changes: edits.map(edit => describeManualEdit(facts, edit)), edits}
-		: revision;
 }
 
 // Several stages ask about the same cause, which belongs to one set of facts.
 const searchCache = new WeakMap<Cause, Blame>();
 
-/** Finds the most recent revision or manual edit that touched a cause's suspect fields before the problem began. */
 function searchChanges(facts: Facts, cause: Cause): Blame {
 	const found = searchCache.get(cause) ?? findLatestChanges(facts, cause);
 	searchCache.set(cause, found);
 	return found;
-}
-
-function blameServer(facts: Facts, service: ResourceReference, error: string, since: number | null): Blame | null {
-	const revisions = listRecentRevisions(facts.history);
-	const index = revisions.findIndex((revision, position) => position > 0 && isBaseline(revision));
-	const [latest, baseline] = [revisions[0], revisions[index]];
-	if (
-		latest === undefined ||
-		baseline === undefined ||
-		Math.abs((since ?? facts.now ?? 0) - getCreationTime(latest)) > maxFailureDelayMs
-	) {
-		return null;
-	}
-
-	const suspects = listServerSuspects(service.name, [latest.release, baseline.release]);
-	const fields = listFieldChanges(facts.redactor, suspects, baseline.release, latest.release);
-	// Another release is blamed only on evidence from the error.
-	const ranked = rankChanges(fields, {text: error, isApplication: true}).filter(
-		({score}) => score >= thresholds.likely,
-	);
-	const later = revisions.slice(0, index);
-	return ranked.length === 0
-		? null
-		: {
-				...noBlame,
-				...describeRevisionChanges(facts, ranked, baseline, later),
-				baselines: [baseline],
-				survivesRollback: findMigration({...facts, health: notRequested}, baseline, later),
-			};
 }
 
 /** Blames the changes that fit a root cause. No value is offered for restoring if the cause outlasts a rollback. */
@@ -278,5 +195,6 @@ export const createChangeSearch = (facts: Facts): ChangeSearch => ({
 		return isByElimination ? [] : changes;
 	},
 	blameRejection: suspect => blameRejection(facts, suspect),
-	blameServer: (history, service, error, since) => blameServer({...facts, history}, service, error, since),
+	describeEntry: entry => describeEntry(facts, entry).changes,
+	blameServer: query => blameServer(facts, query),
 });

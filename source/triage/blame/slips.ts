@@ -7,7 +7,7 @@ import {getEditDistance} from '../../shared/suggest.ts';
 import {formatResource} from '../causes/cause.ts';
 import {compareReleaseManifests, getReleaseResources} from '../revisions.ts';
 import {commonWords} from './common-words.ts';
-import {isArgument, readArguments, type SuspectChange} from './field-changes.ts';
+import {isArgument, readArguments, type SuspectChange} from '../evidence/field-changes.ts';
 
 const maxEditLength = 300;
 const maxReplacedTerms = 2;

@@ -15,6 +15,17 @@ export const thresholds = {
 	tieMargin: 0.5,
 } as const;
 
+/** Decides between the best changes of different timeline entries. Of two that are equal, the later one is blamed. */
+export const entryWeights = {
+	specific: 2,
+	/** The failure began just after it. */
+	close: 1.5,
+	likely: 1,
+	onlyOfKind: 0.5,
+	candidate: 0,
+	routine: -1.75,
+} as const;
+
 export const weights = {
 	/** A broken edge comes before any match of words. A lost port or permission may have been unused. */
 	regression: {edge: 8, address: 4, mount: 4, permission: 2, port: 2} satisfies Record<Regression['type'], number>,

@@ -1,13 +1,12 @@
-import type {FieldOwner, ObjectDrift} from '../../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId, Severity} from '../../explain/types.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
 import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
-import type {FieldChange} from '../../shared/diff/change.ts';
+import type {ManualEdit, TimelineEntry} from '../timeline-entry.ts';
 import type {ValueEdit} from '../options/upgrade-options.ts';
 import type {DecodedRevision} from '../revisions.ts';
-import type {Change, Evidence, Facts, Impact, Option, OptionId, ResourceReference, Triage} from '../types.ts';
+import type {Change, Evidence, Facts, Impact, Option, OptionId, ResourceReference, Setting, Triage} from '../types.ts';
 
 /** Fields that can produce a cause. Only changes to these fields, or to their resource's existence, are blamed. */
 export type Suspect = {
@@ -78,14 +77,17 @@ export type Cause = {
 	readonly quotesLog?: boolean;
 	/** Changes that the detector has already blamed. */
 	readonly changes?: readonly Change[];
+	/** The same with what is needed to undo them. */
+	readonly blame?: Blame;
+	/** The log message that the summary quotes in full. */
+	readonly quote?: string | undefined;
+	/** The topic of the setting that the summary already states. */
+	readonly setting?: Setting['topic'];
 	/** A sentence that says why undoing the change would not help. */
 	readonly survivesRollback?: string;
 	/** The other release that is at fault. */
 	readonly upstream?: ReleaseAddress;
 };
-
-/** A live field that differs from the manifest. An empty path means that the resource was deleted. */
-export type ManualEdit = FieldChange & {readonly resource: ObjectDrift; readonly blame: FieldOwner | null};
 
 export type Blame = {
 	readonly changes: readonly Change[];
@@ -102,6 +104,21 @@ export type Blame = {
 	readonly causedByRollback: boolean;
 	/** Nothing in the error points at the changes. */
 	readonly isByElimination?: boolean;
+	/** Set if the changes are to something that the failing workload calls, other than by a revision of its release. */
+	readonly server?: {
+		readonly resource: ResourceReference;
+		readonly release: ReleaseAddress | null;
+		readonly isDirect: boolean;
+		/** How long before the failure it changed. Null if that is not known, or was long before. */
+		readonly leadMs: number | null;
+	};
+};
+
+export type ServerQuery = {
+	readonly release: ReleaseAddress;
+	readonly service: ResourceReference;
+	readonly error: string;
+	readonly since: number | null;
 };
 
 /** What a detector may ask the blame stage, when the choice between two causes depends on what changed. */
@@ -109,15 +126,11 @@ export type ChangeSearch = {
 	readonly blameCause: (cause: Cause) => Blame;
 	/** Lists the changes that the error itself points at, as opposed to those that are blamed for lack of any other. */
 	readonly listLikelyChanges: (cause: Cause) => readonly Change[];
+	readonly describeEntry: (entry: TimelineEntry) => readonly Change[];
 	/** Finds what a failed revision tried to change in the fields that the API server rejected. */
 	readonly blameRejection: (suspect: Suspect) => Blame;
-	/** Finds what the latest revision in `history` changed in a server that gives its clients `error`. */
-	readonly blameServer: (
-		history: History,
-		service: ResourceReference,
-		error: string,
-		since: number | null,
-	) => Blame | null;
+	/** Finds what the latest revision of another release changed in a server that gives its clients `error`. */
+	readonly blameServer: (query: ServerQuery) => Blame | null;
 };
 
 /** Finds root causes in collected facts. It returns nothing if the facts it needs are unknown. */
@@ -152,6 +165,8 @@ export type PodFailure = {
 	readonly message: string;
 	/** Kubernetes' own error, which is redacted, shortened and appended to the message. */
 	readonly detail?: string;
+	/** The log message that `message` quotes in full. */
+	readonly quote?: string | undefined;
 	/** Identifies the failure across workloads, if their messages can differ. */
 	readonly groupKey?: string;
 	/** An imperative sentence without a final period. */

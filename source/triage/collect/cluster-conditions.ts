@@ -135,7 +135,7 @@ const matchesWebhookRule = (
 const matchesNamespaceSelector = (selector: ApiObject, labels: Labels | null): boolean =>
 	labels === null ? Object.keys(selector).length === 0 : labelSelectorMatches(selector, labels);
 
-const matchesWebhook = (webhook: ApiObject, kind: AdmissionTarget, namespaceLabels: Labels | null): boolean => {
+export const matchesWebhook = (webhook: ApiObject, kind: AdmissionTarget, namespaceLabels: Labels | null): boolean => {
 	const exact = textAt(webhook, 'matchPolicy') === 'Exact';
 	return (
 		(!kind.namespaced || matchesNamespaceSelector(objectAt(webhook, 'namespaceSelector'), namespaceLabels)) &&

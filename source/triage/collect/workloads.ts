@@ -19,7 +19,7 @@ export async function collectWorkloads(
 	session: CachedSession,
 	{resources, hooks, sampleLogs}: WorkloadQuery,
 	signal: AbortSignal,
-): Promise<Pick<LiveHealth, 'workloads' | 'readErrors'>> {
+): Promise<Pick<LiveHealth, 'workloads' | 'replicaSets' | 'readErrors'>> {
 	const targets = [...resources.filter(({state}) => state !== 'unlisted'), ...hooks].filter(
 		target => target.live !== null && mayHavePods(target),
 	);
@@ -59,5 +59,8 @@ export async function collectWorkloads(
 			];
 		});
 	});
-	return {workloads, readErrors: workloads.length === 0 ? [] : inspection.value.readErrors};
+	const replicaSets = [...new Set(targets.map(({namespace}) => namespace))]
+		.flatMap(namespace => inspection.value.getRelated(namespace).between)
+		.filter(({kind}) => kind === 'ReplicaSet');
+	return {workloads, replicaSets, readErrors: workloads.length === 0 ? [] : inspection.value.readErrors};
 }

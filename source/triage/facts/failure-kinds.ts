@@ -1,7 +1,5 @@
-/** Kinds of failure that read alike in most applications, and the settings that can cause each. */
+/** Kinds of failure that read alike in most applications, and the settings that come first among the candidates. */
 export type FailureKind = {
-	/** Completes "this setting can cause". */
-	readonly label: string;
 	readonly error: RegExp;
 	/** Matched against a change's kind, path and text. The first pattern is the most specific. */
 	readonly settings: readonly RegExp[];
@@ -50,18 +48,12 @@ const location = /(?:dir|director|file|socket|\bpid|(?:storage|data|db)\S*path|h
 const mount = /\.volumeMounts|\.volumes/u;
 
 export const failureKinds: readonly FailureKind[] = [
+	// A read-only file system.
+	{error: /read-only file ?system|\bEROFS/iu, settings: [/readOnly/u, mount, location]},
+	// Wrong file permissions.
+	{error: fileModeErrorPattern, settings: [/fsGroup|defaultMode|\bmode\b|chmod/u, mount]},
+	// A permission error.
 	{
-		label: 'a read-only file system',
-		error: /read-only file ?system|\bEROFS/iu,
-		settings: [/readOnly/u, mount, location],
-	},
-	{
-		label: 'wrong file permissions',
-		error: fileModeErrorPattern,
-		settings: [/fsGroup|defaultMode|\bmode\b|chmod/u, mount],
-	},
-	{
-		label: 'a permission error',
 		error: /permission denied(?! for)|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iu,
 		settings: [
 			identity,
@@ -69,81 +61,75 @@ export const failureKinds: readonly FailureKind[] = [
 			/securityContext/u,
 		],
 	},
+	// An authentication failure.
 	{
-		label: 'an authentication failure',
 		error: authenticationErrorPattern,
 		settings: [credentials, /^Secret |secret(?:Key)?Ref|(?<!runAs)user|auth/iu],
 		neighborSettings: anyOf(credentials, /auth|hba|acl/u),
 	},
+	// An RBAC denial.
+	{error: /is forbidden|serviceaccount/iu, settings: [/serviceAccount/iu], neighborSettings: /^(?:Cluster)?Role/u},
+	// A DNS failure.
 	{
-		label: 'an RBAC denial',
-		error: /is forbidden|serviceaccount/iu,
-		settings: [/serviceAccount/iu],
-		neighborSettings: /^(?:Cluster)?Role/u,
-	},
-	{
-		label: 'a DNS failure',
 		error: nameResolutionErrorPattern,
 		settings: [/dnsPolicy|dnsConfig|hostNetwork|hostAliases/u, address],
 		neighborSettings: /^Service \s|^NetworkPolicy/u,
 	},
+	// A connection failure.
 	{
-		label: 'a connection failure',
 		error: connectionErrorPattern,
 		settings: [port, address, /tls|ssl/iu],
 		neighborSettings:
 			/^Service (?:\s|spec\.(?:ports|selector))|^NetworkPolicy|replicas \d+ 0|\bport\b|listen|bind|tls/u,
 	},
+	// A failure to listen.
 	{
-		label: 'a failure to listen',
 		error: /already in use|\bEADDR|assign requested address|address family|(?:bind|listen).*denied/iu,
 		settings: [/hostNetwork/u, port],
 		neighborSettings: port,
 	},
+	// A TLS error.
 	{
-		label: 'a TLS error',
 		error: /x509|certificate|\b(?:tls|ssl)|PKIX|PEM|HTTPS client/iu,
 		settings: [/tls|ssl|cert|\.(?:crt|pem|key)\b|https|\.scheme/iu],
 		neighborSettings: /tls|ssl|cert|\.crt/iu,
 	},
+	// A timeout.
 	{
-		label: 'a timeout',
 		error: /timed out|\btimeout(?:Error)?\b|deadline exceeded/iu,
 		settings: [/timeout|deadline|limits\.cpu/iu],
 		neighborSettings: /^NetworkPolicy/u,
 	},
-	{label: 'heap exhaustion', error: /\bheap\b/iu, settings: [/Xmx|heap|old.space|MaxRAM/iu, /limits\.memory/u]},
+	// Heap exhaustion.
+	{error: /\bheap\b/iu, settings: [/Xmx|heap|old.space|MaxRAM/iu, /limits\.memory/u]},
+	// Memory exhaustion.
 	{
-		label: 'memory exhaustion',
 		error: /\bOOM|(?<!heap )out of memory|\bMemoryError|(?:allocate|enough) memory/iu,
 		settings: [/limits\.memory|Xmx|heap|old.space|maxmemory/iu, /memory|buffer|cache|workers|concurrency/iu],
 		neighborSettings: /maxmemory/u,
 	},
+	// An exhausted limit.
 	{
-		label: 'an exhausted limit',
 		error: /too many|too large|not enough|max(?:imum)? number|no space left|slots are reserved/iu,
 		settings: [/max.?(?:conn|client)|connections|pool|size/iu, /replicas|workers|max/iu],
 		neighborSettings: /max.?(?:conn|client)|replicas/iu,
 	},
+	// A lock conflict.
+	{error: lockErrorPattern, settings: [/claimName/u], neighborSettings: /replicas|strategy/u},
+	// A missing file.
 	{
-		label: 'a lock conflict',
-		error: lockErrorPattern,
-		settings: [/claimName/u],
-		neighborSettings: /replicas|strategy/u,
-	},
-	{
-		label: 'a missing file',
 		error: /no such file|\bENOENT|FileNotFound|directory \S+ does not exist/iu,
 		settings: [anyOf(/subPath|workingDir|\.items/u, location), mount],
 	},
+	// An HTTP error.
 	{
-		label: 'an HTTP error',
 		error: /statuscode: 40\d/u,
 		settings: [/httpGet/u, /prefix|location|(?:base|root|context|external).?(?:url|path)|auth/iu],
 	},
-	{label: 'a mismatch with stored data', error: dataVersionErrorPattern, settings: [image]},
+	// A mismatch with stored data.
+	{error: dataVersionErrorPattern, settings: [image]},
+	// A mismatch between the program and its settings.
 	{
-		label: 'a mismatch between the program and its settings',
 		error: /exec format|module|ImportError|NoClassDef|shared librar|: not found|command not found|executable|(?:unknown|unrecognized|unsupported) (?:long )?(?:flag|option|argument|directive)|flag provided|no longer/iu,
 		settings: [anyOf(image, /\.command(?:\[0\])? /u)],
 	},

@@ -62,10 +62,11 @@ function proposeOptions(facts: Facts, {root, impact, states: [state]}: Problem, 
 	}
 
 	// How to get back from a failed hook does not depend on why it failed. Otherwise the cause decides what to deploy.
-	const keepsAll = state.rule === 'hook-failed' || own.options.length === 0;
+	const keepsAll = state.rule === 'hook-failed' || (own.options.length === 0 && state.rule !== 'not-ready');
 	const inherited = state.fixes.filter(
-		({id}) =>
-			(keepsAll || !['rollback', 'upgrade', 'fix'].includes(id)) && !own.options.some(option => option.id === id),
+		({id, title}) =>
+			(keepsAll || !['rollback', 'upgrade', 'fix'].includes(id)) &&
+			!own.options.some(option => option.id === id || option.title === title),
 	);
 	return {...own, options: [...own.options, ...inherited], avoid: [...own.avoid, ...(state.avoid ?? [])]};
 }

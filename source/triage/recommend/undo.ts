@@ -12,7 +12,7 @@ import {getObjectField, type ApiObject, type JsonValue} from '../../shared/json.
 import {formatResource, usesServerSideApply} from '../causes/cause.ts';
 import {getForeignOwnedResources} from '../detect/foreign-resources.ts';
 import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';
-import type {Cause, Blame, ManualEdit} from '../causes/types.ts';
+import type {Cause, Blame} from '../causes/types.ts';
 import {hasMisplacedRecords} from '../link/rank.ts';
 import {findStoredDocument} from '../resources/lookup.ts';
 import {isRollback, toDecodedRevision, type DecodedRevision} from '../revisions.ts';
@@ -178,6 +178,7 @@ function offerRollback(
 		: `Reverts the change made by revision ${changes[0]?.revision}${later}.`;
 	const option = {
 		...buildRollbackOption(facts, {to, risk: isSafe ? (isPlain ? 'low' : 'medium') : 'high'}),
+		isGuess,
 		...(causedByRollback && {title: `Return to revision ${to}`}),
 		effect: [isGuess && 'This is a guess: nothing ties the failure to a change.', effect, warning]
 			.filter(Boolean)
@@ -195,7 +196,7 @@ function offerRollback(
 	};
 }
 
-function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null {
+function offerRevert(facts: Facts, {edits, changes}: Blame): Option | null {
 	const resource = edits[0]?.resource;
 	const revision = getLastRevision(facts.history)?.revision ?? null;
 	if (resource === undefined || revision === null) {
@@ -218,7 +219,8 @@ function offerRevert(facts: Facts, edits: readonly ManualEdit[]): Option | null 
 	}
 
 	const edited = [...new Set(edits.map(edit => edit.resource))].filter(item => listEdits(item).length > 0);
-	return edited.length === 0 ? null : {...offerEditRevert(facts, edited), id: 'fix', risk: 'medium'};
+	const isGuess = changes.every(({confidence}) => confidence === 'cannot-tell');
+	return edited.length === 0 ? null : {...offerEditRevert(facts, edited), id: 'fix', risk: 'medium', isGuess};
 }
 
 /** Recommends undoing the blamed change if that is safe, and the cause's own fix otherwise. */
@@ -227,7 +229,7 @@ export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Fin
 	const rollback = reversal === null ? null : offerRollback(facts, blame, reversal);
 	const forward = reversal === null ? null : offerFixForward(facts, cause, blame, reversal);
 	const fixes = cause.fixes.map(fix => (fix.id === 'upgrade' ? (forward ?? fix) : fix));
-	const undo = rollback?.isSafe === true ? rollback.option : offerRevert(facts, blame.edits);
+	const undo = rollback?.isSafe === true ? rollback.option : offerRevert(facts, blame);
 	const options = [
 		...(cause.prefersFix === true ? [...fixes, undo] : [undo, ...fixes]),
 		forward,

@@ -24,6 +24,14 @@ function formatTitle({history}: Facts, summary: string, {root, states}: Diagnosi
 	return `${formatOperation(last)} ${outcome}: ${root.startsWithWord ? lowercaseFirst(summary) : summary}.`;
 }
 
+/** Once a cause explains one of these states, the timeline and the failing resources show all of its evidence. */
+const impliedRuleIds: ReadonlySet<Finding['row']> = new Set([
+	'not-ready',
+	'drift',
+	'wait-timed-out',
+	'failed-but-serving',
+]);
+
 function listEvidence(
 	facts: Facts,
 	{root, effects, states: [state], logErrors, advice}: Diagnosis,
@@ -33,10 +41,15 @@ function listEvidence(
 		seen
 			? unready?.kind === root.resource.kind && unready.name === root.resource.name
 			: state?.rule === 'hook-failed';
+	const isImplied = state !== undefined && impliedRuleIds.has(state.rule);
 	return [
 		...root.evidence,
-		...effects.toSorted(compareImpact).flatMap(({summary, evidence}) => [createEvidence(summary), ...evidence]),
-		...(state?.evidence.filter(item => !isAnswered(item)) ?? []),
+		...effects
+			.toSorted(compareImpact)
+			.flatMap(({summary, evidence}) => [{...createEvidence(summary), kind: 'status' as const}, ...evidence]),
+		...(state?.evidence.filter(item => !isAnswered(item)) ?? []).map(item =>
+			item.seen && isImplied ? {...item, kind: 'status' as const} : item,
+		),
 		...logErrors.map(logError => quoteLogError(facts, logError)),
 		...(advice.evidence ?? []),
 	].toSorted((a, b) => Number(b.seen) - Number(a.seen));
@@ -75,6 +88,8 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		...(hasCode && {cause: {code, reason, summary, resource: toReference(resource)}}),
 		...(symptomOf !== undefined && {symptomOf}),
 		...(upstream && {upstream}),
+		...(root.setting && {setting: root.setting}),
+		...(root.quote !== undefined && {quote: root.quote}),
 		...(isNote(diagnosis) && {isNote: true}),
 		...(runTimes.length > 0 && {survivedMs: Math.max(...runTimes)}),
 		...(supportingRuleIds.includes(rule) && describeContext(facts, all)),

@@ -1,6 +1,7 @@
 /** People open triage because something is wrong. If nothing visible fails, the last upgrade is the best lead. */
 import {getLastRevision} from '../../release/history/revisions.ts';
-import {listRiskyChanges} from '../blame/risk.ts';
+import {describeRevision} from '../blame/entries.ts';
+import {getTimeline} from '../evidence/timeline.ts';
 import {createReleaseCause} from '../causes/cause.ts';
 import {createProblem} from '../link/roots.ts';
 import {buildTriageCommand, offerLastGoodRevision, warnAboutHooks} from '../options/options.ts';
@@ -32,6 +33,9 @@ export function describeLastUpgrade(facts: Facts, {status}: Triage['observed']):
 		return null;
 	}
 
-	const changes = listRiskyChanges(facts);
+	const entry = getTimeline(facts)
+		.filter(item => item.source === 'revision')
+		.find(({revision}) => revision.revision === last);
+	const changes = entry === undefined ? [] : describeRevision(entry).changes;
 	return changes.length === 0 ? null : {revision: last.revision, changes, rollback: offerRollback(facts)};
 }

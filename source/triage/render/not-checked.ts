@@ -82,6 +82,7 @@ export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 		...reportUnsavedResources(facts),
 		...reportIfUnknown(health, 'resource readiness and hook Jobs'),
 		...(facts.related?.readErrors ?? []),
+		...(facts.surroundings?.readErrors ?? []).filter(({verb}) => verb !== null),
 		...listUncheckedRunners(facts),
 		...reportIfUnknown(permissions, 'your permissions'),
 		...listPermissionGaps(facts),

@@ -8,6 +8,7 @@ import type {Preflight} from '../recommend/preflight.ts';
 import {refineRollbackTarget} from '../recommend/undo.ts';
 import type {Facts, Triage} from '../types.ts';
 import {judgeRelease} from '../verdict.ts';
+import {renderEvidence} from './evidence.ts';
 import {renderFinding} from './finding.ts';
 import {describeLastUpgrade} from './last-upgrade.ts';
 import {listUncheckedItems} from './not-checked.ts';
@@ -49,6 +50,7 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		hasUnreadWorkloads: getWorkloadReadErrors(facts).length > 0,
 	};
 	const verdicts = judgeRelease(facts, diagnoses, observed);
+	let evidence: Triage['evidence'] | undefined;
 	let lastUpgrade: Triage['lastUpgrade'] | undefined;
 	return {
 		release: facts.history.release,
@@ -56,7 +58,11 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		lock: facts.lock,
 		...observed,
 		...verdicts,
-		// Computed on first use, because it diffs two revisions and callers such as `scan` never read it.
+		// These two are computed on first use, because they diff revisions and callers such as `scan` never read them.
+		get evidence() {
+			evidence ??= renderEvidence(facts, findings);
+			return evidence;
+		},
 		get lastUpgrade() {
 			lastUpgrade ??= describeLastUpgrade(facts, verdicts.observed);
 			return lastUpgrade;

@@ -30,6 +30,15 @@ export function describeChecks(triage: Triage): string | null {
 	return summary === null ? null : [summary, ...triage.checked].join(', ');
 }
 
+/** Even a note, a recent change or a failing neighbor may be the problem that the user is looking for. */
+export function hasLead({findings, lastUpgrade, evidence: {failing, timeline, settings}}: Triage): boolean {
+	return (
+		lastUpgrade !== null ||
+		[findings, failing, settings].some(({length}) => length > 0) ||
+		timeline.some(({source}) => source !== 'revision' && source !== 'action')
+	);
+}
+
 /** Returns null if a finding deserves the headline. */
 export function getHealthVerdict(triage: Triage): string | null {
 	if (triage.findings.some(({isNote}) => !isNote)) {
@@ -40,8 +49,7 @@ export function getHealthVerdict(triage: Triage): string | null {
 		return 'No problem found so far';
 	}
 
-	// Even an informational finding, such as a reference to a missing Service, may be the user's problem.
-	return triage.lastUpgrade === null && triage.findings.length === 0 ? 'Nothing to do' : 'No failure found';
+	return hasLead(triage) ? 'No failure found' : 'Nothing to do';
 }
 
 /** Lists the last upgrade's changes with the risk of each. The heading names the revision, so the lines do not. */
@@ -96,7 +104,7 @@ export function listOptions({options, recommended}: Pick<Finding, 'options' | 'r
 		.map(option => ({
 			...option,
 			isRecommended: option === best,
-			heading: `${option.title} (risk ${option.risk}${option === best ? ', recommended' : ''})`,
+			heading: `${option.title} (risk ${option.risk}${option === best ? `, ${option.isGuess ? 'a guess' : 'recommended'}` : ''})`,
 		}));
 }
 

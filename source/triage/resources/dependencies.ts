@@ -4,12 +4,14 @@ import {listAddresses, listConfiguredAddresses, type Address} from '../../graph/
 import {hasPort} from '../../graph/ports.ts';
 import {listSelectedPods} from '../../graph/queries.ts';
 import type {ResourceGraph, NodeName} from '../../graph/types.ts';
-import {getName, textAt, getNamespace} from '../../kubernetes/fields.ts';
+import {getName, textAt, timeAt, getNamespace} from '../../kubernetes/fields.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import type {ApiObject, JsonValue} from '../../shared/json.ts';
 import {getEditDistance} from '../../shared/suggest.ts';
+import {parseTimestamp} from '../../shared/time.ts';
 import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
@@ -18,7 +20,7 @@ import {
 import type {Cause} from '../causes/types.ts';
 import type {Facts, ResourceReference} from '../types.ts';
 import {getLiveGraph, getStoredGraph} from './graphs.ts';
-import {getPreviousRevision, isInManifest} from './lookup.ts';
+import {getLastWriteTime, getPreviousRevision, isInManifest} from './lookup.ts';
 
 export type Dependency = {
 	readonly service: ResourceReference;
@@ -89,6 +91,20 @@ const toDependency = (facts: Facts, graph: ResourceGraph, live: ApiObject, port:
 	pods: listSelectedPods(graph, live),
 	upstream: findUpstream(facts, live),
 });
+
+/** Lists the servers of other releases that a workload is configured with, unless they are older than its revision. */
+export function listChangedServers(facts: Facts, graph: ResourceGraph, workload: ApiObject): readonly Dependency[] {
+	const deployed = parseTimestamp(getLastRevision(facts.history)?.created ?? null) ?? 0;
+	const mayHaveChanged = ({live, pods}: Dependency): boolean =>
+		pods === null ||
+		pods.length === 0 ||
+		getLastWriteTime({...getLiveObjectName(live), live: live!}) >= deployed ||
+		pods.some(pod => (timeAt(pod, 'metadata.creationTimestamp') ?? 0) >= deployed);
+	return graph
+		.edgesFrom(workload, 'address')
+		.flatMap(({targets, to}) => targets.map(service => toDependency(facts, graph, service, to.port ?? null)))
+		.filter(dependency => dependency.upstream !== null && mayHaveChanged(dependency));
+}
 
 function resolveAddress(facts: Facts, graph: ResourceGraph, {host, port, service}: Address): Dependency | null {
 	const live =

@@ -11,9 +11,10 @@ import type {History} from '../../release/history/types.ts';
 import {toReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
 import type {Result} from '../../shared/result.ts';
+import {getWorkloads} from '../facts/workloads.ts';
 import type {Cause} from '../causes/types.ts';
-import type {Facts} from '../types.ts';
-import {findDependencies, listClientAddresses} from './dependencies.ts';
+import type {Facts, Upstream} from '../types.ts';
+import {findDependencies, listChangedServers, listClientAddresses} from './dependencies.ts';
 import {toStoredObjects, buildLiveGraph} from './graphs.ts';
 import {listReleaseResources} from './lookup.ts';
 import {listNamespaces, ResourceReader} from './reader.ts';
@@ -50,8 +51,6 @@ export async function prefetchServices(
 	return {};
 }
 
-type Upstream = NonNullable<ReturnType<NonNullable<Facts['upstreams']>['get']>>;
-
 /** The failures whose errors may name a server, and how to diagnose the release that owns one. */
 export type ClientSearch = {
 	readonly failures: readonly Cause[];
@@ -68,18 +67,31 @@ export async function readServers(
 		const addresses = listClientAddresses(own, cause);
 		return addresses === null ? [] : {cause, addresses: [...addresses.named, ...addresses.configured]};
 	});
+	// Whatever an application says about its failure, something that the release calls may have changed.
+	const callers = failures.some(({error, impact}) => error?.isApplication && impact.level !== 'info')
+		? getWorkloads(facts)
+		: [];
 	const namespaces = selectNamespaces(
-		clients.map(({cause}) => cause.resource),
-		clients.flatMap(({addresses}) => addresses),
+		[...clients.map(({cause}) => cause.resource), ...callers],
+		[
+			...clients.flatMap(({addresses}) => addresses),
+			...callers.flatMap(({live}) => listConfiguredAddresses(own, live)),
+		],
 	);
 	await Promise.all([
-		...namespaces.map(async namespace => reader.list('v1', 'Service', namespace)),
+		...namespaces.map(async namespace =>
+			reader.list('v1', 'Service', namespace, {isOptional: clients.length === 0}),
+		),
+		...listNamespaces(callers).map(async namespace => reader.list('v1', 'Pod', namespace, {isOptional: true})),
 		listReleaseResources(facts).some(({live}) => 'spec' in getPodTemplate(live)) &&
 			reader.list('v1', 'Service', getTargetNamespace(facts.release), {isOptional: true}),
 	]);
 
-	const graph = clients.length === 0 ? own : buildLiveGraph(facts, reader);
-	const dependencies = clients.flatMap(({cause}) => findDependencies(facts, cause, graph));
+	const graph = namespaces.length === 0 ? own : buildLiveGraph(facts, reader);
+	const dependencies = [
+		...clients.flatMap(({cause}) => findDependencies(facts, cause, graph)),
+		...callers.flatMap(({live}) => listChangedServers(facts, graph, live)),
+	];
 	const owners = Map.groupBy(
 		dependencies.filter(({upstream}) => upstream !== null),
 		({upstream}) => formatReleaseAddress(upstream!),

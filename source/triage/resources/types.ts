@@ -21,3 +21,12 @@ export type RelatedResources = {
 	readonly manifests: ReadonlyMap<number, readonly ManifestObject[]>;
 	readonly readErrors: readonly ReadFailure[];
 };
+
+/** What acts on a release from outside. */
+export type Surroundings = {
+	/** Its namespace, the policies, quotas and webhooks there, and the configuration that it reads but does not own. */
+	readonly objects: readonly ApiObject[];
+	/** The latest actions of helm-triage on the release, from this machine's journal. */
+	readonly actions: ReadonlyArray<{readonly action: string; readonly began: string; readonly result: string}>;
+	readonly readErrors: readonly ReadFailure[];
+};

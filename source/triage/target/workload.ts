@@ -174,6 +174,12 @@ export async function* triageResource(
 		...diagnosis,
 		release: {...history.release, name: resource, revision: null},
 		findings,
+		evidence: {
+			...diagnosis.evidence,
+			timeline: diagnosis.evidence.timeline.filter(
+				({source, release}) => source !== 'revision' || release !== null,
+			),
+		},
 		recommended: findings[0]?.options.find(({id}) => id === findings[0]!.recommended) ?? null,
 		match: [],
 	});

@@ -37,6 +37,8 @@ export type Incident = {
 	readonly change: RegExp | null;
 	/** The title of the recommended option. */
 	readonly fix: RegExp;
+	/** Nothing in the error points at the change, so it is only the first candidate. */
+	readonly isCandidate?: boolean;
 	/** No command can restore the service, so no rollback may look safe. */
 	readonly needsManualFix?: true;
 };
@@ -209,8 +211,9 @@ export const incidents: Readonly<Record<string, Incident>> = {
 	},
 	'dependency-requires-password': {
 		reproduce: changeCache(workload('cache', redis(6379, '--requirepass', 'cache-Pw-51z')), 'Authentication'),
-		headline: /release \S*cache.*Authentication required/v,
+		headline: /Authentication required.*Release \S*cache/v,
 		change: /requirepass/v,
+		isCandidate: true,
 		fix: /^Roll back release \S*cache to revision 1$/v,
 	},
 	'dependency-down': {
@@ -300,6 +303,7 @@ threading.Thread(target=work).start()`;
 		},
 		headline: /StatefulSet\/db.*invalid permissions/v,
 		change: /fsGroup/v,
+		isCandidate: true,
 		fix: /chmod/v,
 		needsManualFix: true,
 	},
@@ -312,6 +316,7 @@ threading.Thread(target=work).start()`;
 		},
 		headline: /column "v1" does not exist/v,
 		change: /^Revision 3/v,
+		isCandidate: true,
 		fix: /to revision 2$/v,
 	},
 	'crash-after-migration': {
@@ -321,6 +326,7 @@ threading.Thread(target=work).start()`;
 			await waitForCrashes('UndefinedColumn');
 		},
 		headline: /column "v1" does not exist/v,
+		isCandidate: true,
 		change: /tag 1 → 2/v,
 		fix: /^(?!Roll back|Upgrade with tag)/v,
 		needsManualFix: true,

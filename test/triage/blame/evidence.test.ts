@@ -25,17 +25,14 @@ async function findFirst(situation: Situation): Promise<Finding | undefined> {
 }
 
 describe('ranking changes', () => {
-	it('lists candidates, and stays certain of the symptom, if the error points at no change', async () => {
+	it('lists the candidates that are not routine, and stays certain of the symptom, if the error points at no change', async () => {
 		const finding = await findFirst({
 			before: [withEnv({LOG_LEVEL: 'info'})],
 			live: crash(withEnv({LOG_LEVEL: 'debug'}, '2'), 'Segmentation fault'),
 		});
 		expect(finding).toMatchObject({
 			confidence: 'certain',
-			changes: [
-				{after: 'example.test/web:2', confidence: 'cannot-tell'},
-				{after: 'debug', confidence: 'cannot-tell'},
-			],
+			changes: [{after: 'example.test/web:2', confidence: 'cannot-tell'}],
 		});
 	});
 

@@ -1,7 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {parseLogEntries} from '../../../source/health/logs/entries.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
-import {explainFailure, getLogEntries, quoteEntries} from '../../../source/triage/detect/pods/crash-output.ts';
+import {explainFailure, quoteEntries} from '../../../source/triage/detect/pods/crash-output.ts';
+import {getLogEntries} from '../../../source/triage/evidence/log-entries.ts';
 import type {PodFailure} from '../../../source/triage/causes/types.ts';
 import {wording} from '../../support/wording.ts';
 

@@ -1,5 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {listRiskyChanges} from '../../../source/triage/blame/risk.ts';
+import {describeEntry} from '../../../source/triage/blame/entries.ts';
+import {getTimeline} from '../../../source/triage/evidence/timeline.ts';
+import type {Facts} from '../../../source/triage/types.ts';
 import {resource, type Manifest} from '../../support/builders/manifests.ts';
 import {wording} from '../../support/wording.ts';
 import {collectFacts, condition, diagnose, listCodes, run, waiting} from './situation.ts';
@@ -174,6 +176,11 @@ describe('risky changes', () => {
 				{name: 'CACHE_URL', value: `redis://${host}:53`},
 			],
 		});
+	const listRiskyChanges = (facts: Facts) =>
+		describeEntry(
+			facts,
+			getTimeline(facts).find(({source}) => source === 'revision')!,
+		).changes;
 	const udp = {name: 'udp', port: 53, protocol: 'UDP'};
 	const tcp = {name: 'tcp', port: 53};
 

@@ -9,6 +9,16 @@ export const networkCauses: CauseEntries = {
 		title: 'No NetworkPolicy allows any port of a Service',
 		fix: "Allow the pod's port",
 	},
+	'network-policy-denies-call': {
+		title: 'An application cannot reach a Service, and no NetworkPolicy allows it to',
+		fix: 'Add a rule',
+	},
+	'service-not-on-node': {
+		title: "A Service with internalTrafficPolicy Local has no pod on its client's node",
+		fix: 'Revert the change, or set Cluster',
+	},
+	'certificate-expired': {title: 'A certificate that the release uses has expired', fix: 'Replace it'},
+	'certificate-expiring': {title: 'Such a certificate expires within a week', fix: 'Replace it'},
 	'governing-service-missing': {
 		title: "A StatefulSet's missing serviceName was removed or is in use",
 		fix: 'Add the headless Service',
@@ -37,8 +47,8 @@ export const networkCauses: CauseEntries = {
 		fix: 'Triage the release that owns it',
 	},
 	'dependency-changed': {
-		title: 'Another release changed a server in a way that fits the error',
-		fix: 'Roll back that release, or adapt the values',
+		title: 'Something that the application calls changed just before its errors, or in a way that fits them',
+		fix: 'Undo that change, or adapt the values',
 	},
 	'dependency-port-missing': {
 		title: 'The application connects to a port that the Service does not have',

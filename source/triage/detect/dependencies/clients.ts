@@ -51,9 +51,9 @@ export function dependsOnServer(facts: Facts, effect: Cause, cause: Cause): bool
 		return effect.rule === 'log-errors' && cause.impact.level !== 'info' && isServerOf(facts, cause, effect);
 	}
 
+	const affectsUsers = ['outage', 'degraded'].includes(cause.impact.level);
 	const isDown =
-		cause.impact.level === 'outage' ||
-		(cause.impact.level === 'degraded' && (cause.rule !== 'log-errors' || effect.rule === 'log-errors')) ||
+		(affectsUsers && (cause.rule !== 'log-errors' || effect.rule === 'log-errors')) ||
 		(cause.code === 'pod-starting' && !findWorkload(facts, cause.resource)?.pods?.some(pod => isPodReady(pod)));
 	return isDown && cannotReach(effect) && isServerOf(facts, effect, cause);
 }

@@ -1,7 +1,7 @@
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import type {Facts, Workload} from '../../types.ts';
-import {getLogEntries} from '../pods/crash-output.ts';
+import {getLogEntries} from '../../evidence/log-entries.ts';
 
 const maxEntryAgeMs = 15 * 60_000;
 

@@ -1,4 +1,6 @@
 /** Traces the failure of a client to the server that it uses. */
+import {listAddresses} from '../../../graph/addresses.ts';
+import type {ApiObject} from '../../../shared/json.ts';
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
@@ -13,11 +15,12 @@ import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../op
 import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
 import {findStored, findWorkload, isInManifest} from '../../resources/lookup.ts';
 import type {Evidence, Facts, Option, Change, Finding} from '../../types.ts';
-import {buildChartFix, buildFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
-import {getLogEntries} from '../pods/crash-output.ts';
+import {buildChartFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
+import {getLogEntries} from '../../evidence/log-entries.ts';
 import {isSameResource} from '../../facts/workloads.ts';
 import {buildRestartFix} from '../rollouts/configuration.ts';
 import type {Cause, ChangeSearch} from '../../causes/types.ts';
+import {offerUpstreamRollback} from './changes.ts';
 import {cannotReach} from './clients.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
 
@@ -50,12 +53,7 @@ function findServiceProblem(
 
 function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: string, target: number | null): Option {
 	if (upstream !== null && target !== null) {
-		return buildFix(
-			`Roll back release ${formatReleaseAddress(upstream)} to revision ${target}`,
-			buildTriageCommand(facts, {action: 'rollback', to: target, release: upstream}),
-			'Affects every client of that release. If its change was intended, adapt the values of this release instead.',
-			'Run another upgrade or rollback of that release.',
-		);
+		return offerUpstreamRollback(facts, upstream, target);
 	}
 
 	if (code === 'dependency-port-missing') {
@@ -86,7 +84,7 @@ type UpstreamFault = {readonly changes: readonly Change[]; readonly target: numb
 function findUpstreamFault(facts: Facts, client: Cause, dependency: Dependency, search: ChangeSearch): UpstreamFault {
 	const {service, port, upstream} = dependency;
 	const isDown = findServiceProblem(client, dependency)?.code === 'dependency-down';
-	const {history, findings = []} = (upstream && facts.upstreams?.get(formatReleaseAddress(upstream))) ?? {};
+	const {findings = []} = (upstream && facts.upstreams?.get(formatReleaseAddress(upstream))) ?? {};
 	const finding = findings.find(
 		({cause, impact}) =>
 			cause !== undefined &&
@@ -95,11 +93,18 @@ function findUpstreamFault(facts: Facts, client: Cause, dependency: Dependency, 
 	);
 	if (finding !== undefined) {
 		const rollback = finding.options.find(({id}) => id === 'rollback' && id === finding.recommended);
-		return {changes: finding.changes ?? [], target: rollback?.revision ?? null, finding};
+		const changes = (finding.changes ?? []).map(change => ({...change, release: upstream!}));
+		return {changes, target: rollback?.revision ?? null, finding};
 	}
 
 	const blame =
-		history && search.blameServer(history, service, `${port ?? ''} ${client.error?.text}`, client.since ?? null);
+		upstream &&
+		search.blameServer({
+			release: upstream,
+			service,
+			error: `${port ?? ''} ${client.error?.text}`,
+			since: client.since ?? null,
+		});
 	// The server's pod may just be slow to start. Report the suspected change, but do not offer a rollback yet.
 	if (blame && isDown && findings.some(({cause}) => cause?.code === 'pod-starting')) {
 		return {changes: blame.changes, target: null};
@@ -129,13 +134,7 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 	const unreachable = findServiceProblem(client, dependency);
 	const {changes, target, finding} = findUpstreamFault(facts, client, dependency, search);
 	const [change] = changes;
-	const problem =
-		unreachable ??
-		(finding && {code: 'dependency-down', state: 'is unreachable'}) ??
-		(change && {
-			code: 'dependency-changed',
-			state: `changed in revision ${change.revision}: ${quoteError(client)}`,
-		});
+	const problem = unreachable ?? (finding && {code: 'dependency-down', state: 'is unreachable'});
 	// The other detectors report why a Service of this release is down or missing.
 	const isOwn = isInManifest(facts, service) || findStored(facts, service) !== null;
 	if (problem === undefined || (isOwn && problem.code !== 'dependency-port-missing')) {
@@ -168,7 +167,7 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 			...(finding?.evidence.filter(({seen, revision}) => seen && revision === null) ?? []),
 		],
 		fixes: [offerServerFix(facts, dependency, code, target)],
-		changes: changes.map(item => ({...item, author: `${owner}: ${item.author}`})),
+		changes,
 		avoid: isServerAtFault ? [`Do not roll back ${facts.release.name}: the cause is outside this release.`] : [],
 		...(upstream && {upstream}),
 	});
@@ -185,11 +184,22 @@ const hasFailedSince = (facts: Facts, {resource}: Cause, readyAt: number): boole
 			return (time ?? Infinity) > readyAt + (mayBeRouting ? maxRoutingDelayMs : 1000);
 		});
 
+/** Wording about a connection that was open. A client that connects for each request reports a refusal or a timeout. */
+const lostConnectionPattern =
+	/connection (?:\w+ )?(?:reset|closed|lost|terminat)|closed the connection|lost connection|broken pipe|gone away|\bECONNRESET|\bEPIPE|link failure|closed (?:network )?connection|(?:client|socket|channel) (?:is |was )?closed/iu;
+
+/** A proxy that resolves a headless Service only at startup keeps the addresses of its former pods. */
+const namesFormerPod = (text: string, pods: readonly ApiObject[], service: ApiObject | null): boolean =>
+	isHeadless(service) &&
+	listAddresses(text, null).some(
+		({host}) => /^\d/u.test(host) && !pods.some(pod => textAt(pod, 'status.podIP') === host),
+	);
+
 /** A client that connects only at startup stays broken after its server restarts. */
 function detectLostConnection(
 	facts: Facts,
 	client: Cause,
-	{service, pods}: Dependency,
+	{service, pods, live}: Dependency,
 	search: ChangeSearch,
 ): Cause | null {
 	const {rule, resource, error, since} = client;
@@ -230,8 +240,13 @@ function detectLostConnection(
 		});
 	}
 
+	if (!lostConnectionPattern.test(text) && !namesFormerPod(text, pods ?? [], live)) {
+		return null;
+	}
+
 	return explainFailure(client, {
 		code: 'connection-lost',
+		quote: client.quote,
 		rule: 'dependency-failed',
 		summary: `${name} lost its connection to ${formatResource(service)} and still fails: ${quoteError(client)}`,
 		evidence: [

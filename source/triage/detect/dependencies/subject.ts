@@ -7,6 +7,8 @@ import {dependsOnServer} from './clients.ts';
 import {traceToConfig} from './config-files.ts';
 import {traceToProducer} from './producers.ts';
 import {traceToServer} from './servers.ts';
+import {traceToChange} from './changes.ts';
+import {traceToAdmission, traceToPolicy, traceToUnreadWrite} from './surroundings.ts';
 import {traceToVolume} from './volumes.ts';
 
 const isExplained = ({resource}: Cause, causes: readonly Cause[]): boolean =>
@@ -21,11 +23,16 @@ function traceFailure(facts: Facts, cause: Cause, causes: readonly Cause[], sear
 		return traceToProducer(facts, cause);
 	}
 
+	// A client that only relays the failure of its server has no deeper cause on the way there.
+	const isOwnFailure = !isRelayed(facts, cause, causes);
 	return (
-		(isRelayed(facts, cause, causes) ? null : traceToServer(facts, cause, search)) ??
+		traceToAdmission(facts, cause) ??
+		(isOwnFailure ? traceToServer(facts, cause, search) : null) ??
+		(isOwnFailure ? traceToUnreadWrite(facts, cause, search) : null) ??
 		traceToVolume(facts, cause, search) ??
 		traceToConfig(facts, cause, search) ??
-		traceToDnsPolicy(facts, cause, search)
+		traceToDnsPolicy(facts, cause, search) ??
+		(isOwnFailure ? (traceToPolicy(facts, cause, search) ?? traceToChange(facts, cause, search)) : null)
 	);
 }
 

@@ -1,6 +1,8 @@
 import type {Subject} from '../../causes/types.ts';
 import {detectMissingTargets} from './missing-targets.ts';
 import {detectMonitorsWithoutTargets} from './monitors.ts';
+import {detectExpiredCertificates} from './certificates.ts';
+import {detectUnreachableLocalServices} from './local-traffic.ts';
 import {detectHiddenPeers} from './peers.ts';
 import {detectPolicyProblems} from './policies.ts';
 import {detectBrokenRoutes} from './routes.ts';
@@ -14,6 +16,8 @@ export const network: Subject = {
 		detectMissingTargets,
 		detectBrokenRoutes,
 		detectHiddenPeers,
+		detectUnreachableLocalServices,
+		detectExpiredCertificates,
 		detectOldWebhookCertificates,
 		detectPolicyProblems,
 		detectMonitorsWithoutTargets,

@@ -6,6 +6,7 @@ import {findErrorTrend} from '../../../health/logs/trends.ts';
 import {isWrapper} from '../../../health/logs/wording.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {connectionErrorPattern, nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
+import {getLogEntries} from '../../evidence/log-entries.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {PodFailure} from '../../causes/types.ts';
@@ -73,13 +74,9 @@ export function shortenError(text: string, maxLength = maxErrorLength): string {
 		: error;
 }
 
-const parsedLogs = new WeakMap<ContainerLog, readonly LogEntry[]>();
-
-export function getLogEntries(facts: Pick<Facts, 'redactor'>, log: ContainerLog): readonly LogEntry[] {
-	const entries = parsedLogs.get(log) ?? parseLogEntries(log.lines, facts.redactor.text);
-	parsedLogs.set(log, entries);
-	return entries;
-}
+/** Returns the message if a summary has room for all of it. */
+export const toQuote = (message: string | undefined): string | undefined =>
+	message !== undefined && message.length <= maxErrorLength ? message : undefined;
 
 /** Quotes the first of `entries`, which a headline may quote too, and the best others that add something to it. */
 export function quoteEntries(
@@ -100,7 +97,7 @@ export function quoteEntries(
 			const count = templates.get(getTemplate(entry))?.length ?? 1;
 			const message = shortenError(entry.message, entry === best ? 2 * maxErrorLength : maxErrorLength);
 			const text = `log: ${message}${count > 1 ? ` (${count} times)` : ''}`;
-			return {...createEvidence(text, `container ${log.source.container}`), kind: 'log', logMessage: message};
+			return {...createEvidence(text, `container ${log.source.container}`), kind: 'log'};
 		});
 }
 
@@ -117,7 +114,7 @@ type Explanation = {
 function addError(failure: PodFailure, separator: string, {message}: LogEntry, fix: string): PodFailure {
 	const [, account, verb, resource] = rbacPattern.exec(message) ?? [];
 	return account === undefined
-		? {...failure, message: `${failure.message}${separator} ${shortenError(message)}`, fix}
+		? {...failure, message: `${failure.message}${separator} ${shortenError(message)}`, fix, quote: toQuote(message)}
 		: {
 				...failure,
 				message: `${failure.message}: RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`,

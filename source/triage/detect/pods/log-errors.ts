@@ -1,9 +1,16 @@
 /** Finds workloads whose pods are ready but do not work. */
-import {groupByTemplate, parseLogEntries, type LogEntry} from '../../../health/logs/entries.ts';
+import {groupByTemplate, type LogEntry} from '../../../health/logs/entries.ts';
 import {findSupport, listSuccesses, type Support} from '../../../health/logs/support.ts';
-import {continuesTrend, findErrorTrend, isApplicationError, type ErrorTrend} from '../../../health/logs/trends.ts';
+import {isError} from '../../../health/logs/errors.ts';
+import {
+	continuesTrend,
+	isRoutine,
+	findErrorTrend,
+	isApplicationError,
+	type ErrorTrend,
+} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
-import {getContainerStartTime, getName, isPodReady} from '../../../kubernetes/fields.ts';
+import {isPodReady} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
@@ -14,7 +21,9 @@ import type {Facts, Workload} from '../../types.ts';
 import {buildInspection, createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
-import {findCommonFix, getLogEntries, joinEntries, quoteEntries, shortenError} from './crash-output.ts';
+import {findCommonFix, joinEntries, quoteEntries, shortenError, toQuote} from './crash-output.ts';
+import {findSymptomOf} from '../../evidence/symptoms.ts';
+import {endedBeforeLatestRevision, getLogEntries, getStartTime, hasErrors} from '../../evidence/log-entries.ts';
 
 const longStandingMs = 24 * 60 * 60_000;
 
@@ -25,6 +34,10 @@ type Sample = {
 	readonly support: Support | null;
 	/** The time of the first of the same errors before the latest revision, if there were any. */
 	readonly earlierSince: number | null;
+	/** The errors ended before the latest revision was deployed. */
+	readonly isPast: boolean;
+	/** Nearly every request has failed since the first error, in every pod that was read. */
+	readonly isDown: boolean;
 };
 
 /** What each log of a container had before the latest upgrade, or a day ago if that is later. */
@@ -38,10 +51,21 @@ function listEarlierLogs(facts: Facts, {logs = []}: Workload, container: string)
 		.map(log => getLogEntries(facts, log).filter(({time}) => time !== null && time < cutoff));
 }
 
+const minFailedRequests = 5;
+const minFailedShare = 0.9;
+
+function failsEveryRequest(facts: Facts, {logs = []}: Workload, {source}: ContainerLog, {errors}: ErrorTrend): boolean {
+	const requests = logs
+		.filter(log => log.purpose === 'sample' && log.source.container === source.container)
+		.flatMap(log => getLogEntries(facts, log))
+		.filter(entry => entry.request !== null && !isRoutine(entry) && (entry.time ?? 0) >= (errors[0]!.time ?? 0));
+	const failed = requests.filter(request => isError(request));
+	return failed.length >= Math.max(minFailedRequests, minFailedShare * requests.length);
+}
+
 function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sample | null {
-	const {pod, container} = log.source;
-	const startedAt = getContainerStartTime(workload.pods?.find(item => getName(item) === pod) ?? {}, container);
-	const earlierLogs = listEarlierLogs(facts, workload, container);
+	const startedAt = getStartTime(workload, log);
+	const earlierLogs = listEarlierLogs(facts, workload, log.source.container);
 	const entries = getLogEntries(facts, log);
 	const trend = findErrorTrend(entries, {now: facts.now, startedAt, earlier: earlierLogs.flat()});
 	if (trend === null) {
@@ -50,7 +74,8 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 
 	const earlier = earlierLogs.find(item => continuesTrend(trend, item));
 	const earlierSince = earlier?.find(entry => isApplicationError(entry))?.time ?? null;
-	const support = trend.isSustained ? findSupport(trend, entries, earlierLogs) : null;
+	const isPast = endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time);
+	const support = trend.isSustained && !isPast ? findSupport(trend, entries, earlierLogs) : null;
 	// Old errors are still an incident if little else happens, unless the application has lived with them for a day.
 	const isOutage =
 		trend.errors.length > trend.total / 2 &&
@@ -58,16 +83,8 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 			(support !== 'nothing-succeeds' &&
 				listSuccesses(trend, entries).length === 0 &&
 				(facts.now ?? 0) - (earlierSince ?? 0) < longStandingMs));
-	return {log, trend, earlierSince, support: earlierSince === null || isOutage ? support : null};
-}
-
-const logsWithErrors = new WeakMap<ContainerLog, boolean>();
-
-/** Redaction costs more than parsing, and most samples have nothing to quote. */
-function hasErrors(log: ContainerLog): boolean {
-	const result = logsWithErrors.get(log) ?? parseLogEntries(log.lines).some(entry => isApplicationError(entry));
-	logsWithErrors.set(log, result);
-	return result;
+	const isDown = failsEveryRequest(facts, workload, log, trend);
+	return {log, trend, earlierSince, isPast, isDown, support: earlierSince === null || isOutage ? support : null};
 }
 
 function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
@@ -79,7 +96,7 @@ function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
 }
 
 function describeSample(
-	{trend: {errors, isSustained, total}, support, earlierSince}: Sample,
+	{trend: {errors, isSustained, total}, support, earlierSince, isPast, isDown}: Sample,
 	isDependencyBroken: boolean,
 ): {readonly symptom: string; readonly impact: Cause['impact']} {
 	const {request} = errors.at(-1)!;
@@ -98,12 +115,19 @@ function describeSample(
 		};
 	}
 
+	if (isPast) {
+		return {
+			symptom: `logged ${formatCount(errors.length, request === null ? noun : 'failed request')} until the latest revision`,
+			impact: {level: 'info', summary: 'It has logged none since, but has not been seen to work either.'},
+		};
+	}
+
 	const symptom = request === null ? `keeps logging ${noun}s` : `answers HTTP ${request.status}`;
 	if (support !== null || isDependencyBroken) {
 		const age = support === 'new' ? ' An earlier log has none of them.' : '';
 		return {
 			symptom: `is ready but ${symptom}`,
-			impact: {level: 'degraded', summary: `The pod is ready, but ${rate}.${age}`},
+			impact: {level: isDown ? 'outage' : 'degraded', summary: `The pod is ready, but ${rate}.${age}`},
 		};
 	}
 
@@ -150,11 +174,15 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 		rule: 'log-errors',
 		resource: workload,
 		summary: `${formatResource(workload)} ${symptom}${detail}`,
+		quote: toQuote(cause?.message),
 		confidence: 'likely',
 		impact,
 		evidence: [
 			...quoteEntries(facts, sample.log, entries),
-			createEvidence(`pod ${pod} is ready and logged errors${period}`, formatResource(workload)),
+			{
+				...createEvidence(`pod ${pod} is ready and logged errors${period}`, formatResource(workload)),
+				kind: 'status',
+			},
 		],
 		fixes: [inspection],
 		...(impact.level === 'info'
@@ -166,7 +194,9 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 						container,
 						isApplication: true,
 					},
-					since: isOnsetKnown ? Math.min(...times) : sample.earlierSince,
+					since: isOnsetKnown
+						? (findSymptomOf(facts, workload)?.onset?.time ?? Math.min(...times))
+						: sample.earlierSince,
 					wasHealthy: isOnsetKnown,
 				}),
 	});
@@ -178,7 +208,7 @@ export function diagnoseLogErrors(facts: Facts, workload: Workload): Cause | nul
 		return null;
 	}
 
-	const isUnsupported = sample.trend.isSustained && sample.support === null;
+	const isUnsupported = sample.trend.isSustained && sample.support === null && !sample.isPast;
 	const asFailure = isUnsupported ? reportSample(facts, workload, sample, true) : null;
 	return asFailure !== null && hasBrokenDependency(facts, asFailure)
 		? asFailure

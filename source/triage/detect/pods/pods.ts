@@ -4,7 +4,7 @@ import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {isBatchKind, isObsoletePod, isWorkloadFailure} from '../../../health/owned-pods.ts';
 import {podGracePeriodMs, type EvaluatedPod} from '../../../health/pods.ts';
-import {getTransitionTime, objectAt, timeAt} from '../../../kubernetes/fields.ts';
+import {getTransitionTime, objectAt} from '../../../kubernetes/fields.ts';
 import {
 	findCondition,
 	findConditionWithStatus,
@@ -21,7 +21,9 @@ import {buildFix, buildInspection, createCause, formatResource} from '../../caus
 import {createEvidence, getFirstLine} from '../../causes/evidence.ts';
 import type {Cause, PodFailure, Suspect} from '../../causes/types.ts';
 import {offerMisplacedValues} from '../values/ignored-values.ts';
-import {explainFailure, getLogEntries, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
+import {explainFailure, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
+import {estimateFailureStart, isCurrentHook} from '../../evidence/symptoms.ts';
+import {getLogEntries} from '../../evidence/log-entries.ts';
 import {describeImpact} from './impact.ts';
 import {diagnoseLogErrors} from './log-errors.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
@@ -36,8 +38,6 @@ export const unreadySymptoms: readonly RuleId[] = [
 	'failed-but-serving',
 	'not-ready',
 ];
-
-const maxRestartBackoffMs = 300_000;
 
 /** After this long, an error in the log of an unready container shows that it is not merely slow. */
 const minUnreadyMs = 20_000;
@@ -58,13 +58,6 @@ function hasRolledOut({kind, live}: Workload): boolean {
 		? findCondition(live, 'Progressing')?.reason === 'NewReplicaSetAvailable'
 		: status['currentRevision'] === status['updateRevision'] &&
 				status['updatedNumberScheduled'] === status['desiredNumberScheduled'];
-}
-
-/** A crashing pod can be ready between crashes, so its restarts also date the failure. */
-function estimateFailureStart({live, phase, restarts, created, survivedMs}: EvaluatedPod): number {
-	const transition = phase === 'Pending' && restarts === 0 ? 0 : (getTransitionTime(live, 'Ready') ?? Infinity);
-	const cycleMs = maxRestartBackoffMs + (restarts > 1 ? (survivedMs ?? 0) : 0);
-	return Math.max(created ?? Infinity, transition - restarts * cycleMs);
 }
 
 /** Whether a rollout that has just begun will replace the pod. */
@@ -186,19 +179,6 @@ function observeController(facts: Facts, workload: Workload, hasFailingPods: boo
 	);
 }
 
-/** Excludes test hooks and hooks left by an earlier operation. */
-function isCurrentHook({history}: Facts, {live, kind, name}: Workload): boolean {
-	const last = getLastRevision(history);
-	const events =
-		last?.record.decoded?.release?.hooks.find(hook => hook.kind === kind && hook.name === name)?.events ?? [];
-	const created = timeAt(live, 'metadata.creationTimestamp') ?? Infinity;
-	const isComplete = last?.status === 'deployed' || last?.status === 'uninstalled';
-	return (
-		events.some(event => event.endsWith('-delete') || (!isComplete && !event.startsWith('test'))) &&
-		created >= (parseTimestamp(last?.record.object.createdAt ?? null) ?? 0)
-	);
-}
-
 const findContainer = ({containers, container}: EvaluatedPod) => containers.find(({name}) => name === container);
 
 function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observation {
@@ -218,7 +198,7 @@ function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observ
 	// A process that is killed reports no error. Its last entry says what it was doing.
 	const quoted = entries.length > 0 ? entries : output.slice(failure.code === 'oom-killed' ? -2 : -1).toReversed();
 	const evidence = [
-		createEvidence(`pod ${pod.name}: ${pod.reason}`, formatResource(workload)),
+		{...createEvidence(`pod ${pod.name}: ${pod.reason}`, formatResource(workload)), kind: 'status' as const},
 		...(log === undefined ? [] : quoteEntries(facts, log, quoted)),
 	];
 	const preceding = output.slice(0, Math.max(0, output.indexOf(entries[0]!))).slice(-2);
@@ -268,6 +248,7 @@ function reportFailure(
 		summary: `${isHook ? 'Hook ' : ''}${formatResource(workload)} ${message}`,
 		startsWithWord: isHook,
 		dependency: failure.dependency,
+		quote: failure.quote,
 		confidence: getConfidence(observation),
 		impact: describeImpact(facts, workload, failing),
 		evidence,

@@ -186,6 +186,17 @@ export function splitIntoEdits(before: string | null, after: string | null): rea
 	return edits.length > 0 ? edits : [{before, after, line: null}];
 }
 
+/** Gives a change to a file one entry for each changed line. */
+export function splitIntoLines(field: Omit<SuspectChange, 'edit'>): readonly SuspectChange[] {
+	const isSecret = field.suspect.resource.kind === 'Secret';
+	const read = (side: 'before' | 'after'): string | null => {
+		const text = formatValue((isSecret ? field : field.redacted)[side]);
+		return isSecret && field.path[0] === 'data' && text !== null ? Buffer.from(text, 'base64').toString() : text;
+	};
+
+	return splitIntoEdits(read('before'), read('after')).map(edit => ({...field, edit}));
+}
+
 const wholeResource = {path: [], before: null, after: null, locations: {before: null, after: null}};
 
 function compareResource(
@@ -205,26 +216,6 @@ function compareResource(
 					after.value,
 				);
 	const redact = createObjectDiffRedactor(redactor, documents);
-	const toFieldChanges = (change: LocatedChange, suspect: ScopedSuspect): readonly SuspectChange[] => {
-		const redacted = redact(change);
-		const isSecret = suspect.resource.kind === 'Secret';
-		const read = (side: 'before' | 'after'): string | null => {
-			const text = formatValue((isSecret ? change : redacted)[side]);
-			return isSecret && change.path[0] === 'data' && text !== null
-				? Buffer.from(text, 'base64').toString()
-				: text;
-		};
-
-		return splitIntoEdits(read('before'), read('after')).map(edit => ({
-			...change,
-			suspect,
-			documents,
-			releases,
-			redacted,
-			edit,
-		}));
-	};
-
 	return changes
 		.flatMap(change => {
 			const parts = flattenChange(change).filter(part => findSuspect(part) !== undefined);
@@ -232,7 +223,9 @@ function compareResource(
 		})
 		.flatMap(change => {
 			const suspect = findSuspect(change);
-			return suspect === undefined ? [] : toFieldChanges(change, suspect);
+			return suspect === undefined
+				? []
+				: splitIntoLines({...change, suspect, documents, releases, redacted: redact(change)});
 		});
 }
 

@@ -1,0 +1,75 @@
+/** The changes that anything but Helm made to the resources of a release. */
+import {getSidePath} from '../../drift/location.ts';
+import {createDriftRedactors} from '../../drift/redact.ts';
+import {describeFieldManager, helmManager, isPersonManager} from '../../drift/managed-fields/managers.ts';
+import type {FieldOwner, ObjectDrift} from '../../drift/types.ts';
+import type {Release} from '../../helm/types.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import type {FieldChange} from '../../shared/diff/change.ts';
+import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import {toReference} from '../causes/cause.ts';
+import {wasDeletedByPlan} from '../facts/unfinished-plan.ts';
+import {listLiveResources} from '../facts/workloads.ts';
+import type {Facts} from '../types.ts';
+import {flattenChange, splitIntoLines, type SuspectChange} from './field-changes.ts';
+import type {ManualEdit} from '../timeline-entry.ts';
+
+export const nameWriter = (owner: Pick<FieldOwner, 'manager' | 'operation' | 'subresource'> | null): string =>
+	owner === null ? 'Outside Helm' : (describeFieldManager(owner) ?? owner.manager ?? 'Outside Helm');
+
+/** What controllers and kubectl note on a resource for their own use. */
+const isBookkeeping = ({path, blame}: Omit<ManualEdit, 'resource'>): boolean =>
+	path[0] === 'metadata' &&
+	(!isPersonManager(blame?.manager) || formatFieldPath(path).includes('last-applied-configuration'));
+
+function listResourceEdits(resource: ObjectDrift): ReadonlyArray<Omit<ManualEdit, 'resource'>> {
+	if (resource.state === 'missing') {
+		return [{path: [], change: 'removed', before: null, after: null, blame: null}];
+	}
+
+	// Kubernetes itself fills in such fields as the volume of a claim.
+	const added = resource.extras.filter(
+		extra =>
+			typeof extra.blame?.manager === 'string' &&
+			!/^kube-|^kubelet$/u.test(extra.blame.manager) &&
+			!isBookkeeping(extra),
+	);
+	return [...resource.changes, ...added];
+}
+
+/** Includes fields that the chart does not set. */
+export function listManualEdits(facts: Facts): readonly ManualEdit[] {
+	// After a failed operation, a difference may only mean that Helm did not get to the resource.
+	const isApplied = getLastRevision(facts.history)?.status === 'deployed';
+	return listLiveResources(facts)
+		.filter(resource => !wasDeletedByPlan(facts, resource))
+		.flatMap(resource => listResourceEdits(resource).map(edit => ({...edit, resource})))
+		.filter(({blame}) => (isApplied || isPersonManager(blame?.manager)) && blame?.manager !== helmManager);
+}
+
+export const isRestart = ({path, after}: FieldChange): boolean =>
+	`${formatFieldPath(path)} ${JSON.stringify(after)}`.includes('/restartedAt');
+
+/** Splits an edit into fields and lines, so that it is ranked and shown like the changes of a revision. */
+export function listEditedFields(facts: Facts, manual: ManualEdit, release: Release): readonly SuspectChange[] {
+	const {resource, path, change, before, after} = manual;
+	const {document, live} = resource;
+	const redact = createDriftRedactors(facts.redactor, resource);
+	const context = {
+		suspect: {resource: toReference(resource), relation: 'input'},
+		documents: {before: document, after: document && {...document, value: live, text: JSON.stringify(live)}},
+		releases: {before: release, after: release},
+	} as const;
+	return flattenChange({path, change, before, after, locations: {before: null, after: null}}).flatMap(part => {
+		const locate = (side: 'before' | 'after'): FieldPath => [
+			...getSidePath(manual, side),
+			...part.path.slice(path.length),
+		];
+		const redacted = {
+			...part,
+			before: redact.stored(locate('before'), part.before),
+			after: redact.live(locate('after'), part.after),
+		};
+		return splitIntoLines({...part, ...context, redacted});
+	});
+}

@@ -1,0 +1,163 @@
+/** What fails: in the release, on the way to it, and beside it. */
+import {isBatchKind} from '../../health/owned-pods.ts';
+import {evaluatePod} from '../../health/pods.ts';
+import {isPodActive, isPodReady} from '../../kubernetes/fields.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {getDesiredPods} from '../../kubernetes/workloads.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
+import {formatCount} from '../../shared/format.ts';
+import type {ApiObject} from '../../shared/json.ts';
+import {formatShortDuration, parseTimestamp} from '../../shared/time.ts';
+import {toReference} from '../causes/cause.ts';
+import {getWorkloads, isSameResource, listLiveResources} from '../facts/workloads.ts';
+import {findWorkload} from '../resources/lookup.ts';
+import type {Facts, ResourceReference, Workload, Failure} from '../types.ts';
+import {getPodOwner, getWideGraph, listCalls, referTo} from './calls.ts';
+import {endedBeforeLatestRevision} from './log-entries.ts';
+import {perFacts} from './per-facts.ts';
+import {findSymptomOf, listSymptoms, type Symptom} from './symptoms.ts';
+
+/** Follows the callers of a workload back to where requests come in, through those that fail too. */
+function findPath(facts: Facts, workload: Workload, visited: readonly Workload[] = []): readonly ResourceReference[] {
+	const callers = listSymptoms(facts)
+		.filter(symptom => !visited.includes(symptom.workload))
+		.flatMap(({workload: other}) => {
+			// A workload may be configured with more than it uses, so the Services in its errors count first.
+			const calls = listCalls(facts, other);
+			const named = calls.filter(({isInError}) => isInError);
+			const call = (named.length > 0 ? named : calls).find(({workloads}) => workloads.includes(workload));
+			return call ? {other, isInError: call.isInError} : [];
+		});
+	const caller = (callers.find(({isInError}) => isInError) ?? callers[0])?.other;
+	if (caller !== undefined) {
+		return [...findPath(facts, caller, [...visited, workload]), toReference(workload)];
+	}
+
+	const graph = getWideGraph(facts);
+	const services = graph.edgesTo(workload, 'selector').map(({from}) => from);
+	const [route] = services.flatMap(service => graph.edgesTo(getLiveObjectName(service), 'backend'));
+	const entry = route?.from ?? services[0];
+	return [...(entry && !isBatchKind(workload.kind) ? [referTo(entry)] : []), toReference(workload)];
+}
+
+export const getFailurePaths = perFacts(
+	facts => new Map(listSymptoms(facts).map(({workload}) => [workload, findPath(facts, workload)])),
+);
+
+function describeSymptom({workload, pod, errors}: Symptom): string {
+	if (errors !== null) {
+		const what = errors.errors[0]!.request === null ? 'log entries are errors' : 'requests failed';
+		return `ready, but ${errors.errors.length} of the last ${errors.total} ${what}`;
+	}
+
+	const ready = workload.pods?.filter(item => isPodReady(item)).length;
+	const desired = getDesiredPods(workload.live);
+	const count = ready === undefined || isBatchKind(workload.kind) ? null : `${ready}/${desired} ready`;
+	if (pod === null) {
+		return workload.health.reason ?? count ?? 'not ready';
+	}
+
+	const run = pod.containers.find(({name}) => name === pod.container)?.lastRun;
+	const duration = typeof run?.durationMs === 'number' ? ` after ${formatShortDuration(run.durationMs / 1000)}` : '';
+	const state = [
+		pod.problem?.reason ?? pod.phase,
+		pod.restarts > 0 && formatCount(pod.restarts, 'restart'),
+		typeof run?.exitCode === 'number' && `exit code ${run.exitCode}${duration}`,
+	]
+		.filter(Boolean)
+		.join(', ');
+	const isSurplus = ready !== undefined && ready >= desired && !pod.ready;
+	return count === null ? state : `${count}${isSurplus ? '; another pod:' : ','} ${state}`;
+}
+
+/** The deepest come first. */
+const listWorkloadFailures = (facts: Facts): readonly Failure[] =>
+	listSymptoms(facts)
+		.map((symptom): Failure => ({
+			type: symptom.errors === null ? 'unready' : 'errors',
+			path: getFailurePaths(facts).get(symptom.workload)!,
+			status: describeSymptom(symptom),
+		}))
+		.toSorted((a, b) => b.path.length - a.path.length);
+
+/** The Services that a failing workload calls and that have no ready pod, unless their workload is listed itself. */
+const listUnservedCalls = (facts: Facts): readonly Failure[] =>
+	listSymptoms(facts).flatMap(({workload}) =>
+		listCalls(facts, workload)
+			.filter(
+				({pods, workloads}) =>
+					pods?.every(pod => !isPodReady(pod)) && !workloads.some(server => findSymptomOf(facts, server)),
+			)
+			.map(({service, pods}): Failure => ({
+				type: 'unready',
+				path: [...getFailurePaths(facts).get(workload)!, referTo(service)],
+				status: pods!.length === 0 ? 'selects no pods' : `0/${pods!.length} pods ready`,
+			})),
+	);
+
+const listOtherResources = (facts: Facts): readonly Failure[] =>
+	listLiveResources(facts)
+		.filter(
+			resource =>
+				['failed', 'progressing'].includes(resource.health?.status ?? '') && !findWorkload(facts, resource),
+		)
+		.map(resource => ({
+			type: 'unready',
+			path: [toReference(resource)],
+			status: resource.health!.reason ?? 'not ready',
+		}));
+
+const maxEventAgeMs = 15 * 60_000;
+
+/** The events of a workload include those of its pods, which say nothing new once the pods work. */
+const listWarnings = (facts: Facts): readonly Failure[] =>
+	listLiveResources(facts)
+		.filter(resource => findSymptomOf(facts, resource) !== undefined || findWorkload(facts, resource) === undefined)
+		.flatMap(resource =>
+			(resource.health?.events ?? [])
+				.filter(({reason, time}) => {
+					const at = parseTimestamp(time);
+					const isPast =
+						(facts.now ?? 0) - (at ?? Infinity) > maxEventAgeMs || endedBeforeLatestRevision(facts, at);
+					return reason !== 'BackOff' && (!isPast || resource.health!.status !== 'ready');
+				})
+				.map(({reason, message, count}): Failure => ({
+					type: 'event',
+					path: [toReference(resource)],
+					status: `${reason}: ${message}${count > 1 ? ` (${count} times)` : ''}`,
+				})),
+		);
+
+/** A younger pod that nothing complains about is only starting. */
+const minUnreadyMs = 30_000;
+
+/** Lists the workloads in the release's namespace that it does not own, and that have pods that are not ready. */
+export const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
+	const own = new Set(getWorkloads(facts).flatMap(({pods}) => pods ?? []));
+	const others = getWideGraph(facts)
+		.list('Pod', getTargetNamespace(facts.release))
+		.filter(pod => isPodActive(pod) && !own.has(pod));
+	const describe = (pods: readonly ApiObject[]): readonly Failure[] => {
+		const resource = getPodOwner(pods[0]!);
+		const unready = pods.filter(pod => !isPodReady(pod)).map(pod => evaluatePod(pod, [], facts.now));
+		const worst = unready.find(
+			({status, created}) => status === 'failed' || (facts.now ?? Infinity) - (created ?? 0) > minUnreadyMs,
+		);
+		if (worst === undefined || getWorkloads(facts).some(workload => isSameResource(workload, resource))) {
+			return [];
+		}
+
+		const count = `${pods.length - unready.length}/${pods.length} ready`;
+		return [{type: 'neighbor', path: [resource], status: `${count}, ${worst.problem?.reason ?? worst.phase}`}];
+	};
+
+	return [...Map.groupBy(others, pod => JSON.stringify(getPodOwner(pod))).values()].flatMap(pods => describe(pods));
+});
+
+export const listFailures = (facts: Facts): readonly Failure[] => [
+	...listUnservedCalls(facts),
+	...listWorkloadFailures(facts),
+	...listOtherResources(facts),
+	...listWarnings(facts),
+	...listFailingNeighbors(facts),
+];

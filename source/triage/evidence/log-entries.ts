@@ -1,0 +1,56 @@
+import {parseLogEntries, type LogEntry} from '../../health/logs/entries.ts';
+import {findErrorTrend, isApplicationError, type ErrorTrend} from '../../health/logs/trends.ts';
+import type {ContainerLog} from '../../health/types.ts';
+import {getContainerStartTime, getName} from '../../kubernetes/fields.ts';
+import {getLastRevision} from '../../release/history/revisions.ts';
+import {parseTimestamp} from '../../shared/time.ts';
+import type {Facts, Workload} from '../types.ts';
+
+const parsedLogs = new WeakMap<ContainerLog, readonly LogEntry[]>();
+
+/** The redacted entries of a log. */
+export function getLogEntries(facts: Pick<Facts, 'redactor'>, log: ContainerLog): readonly LogEntry[] {
+	const entries = parsedLogs.get(log) ?? parseLogEntries(log.lines, facts.redactor.text);
+	parsedLogs.set(log, entries);
+	return entries;
+}
+
+const logsWithErrors = new WeakMap<ContainerLog, boolean>();
+
+/** Redaction costs more than parsing, and most samples have nothing to quote. */
+export function hasErrors(log: ContainerLog): boolean {
+	const result = logsWithErrors.get(log) ?? parseLogEntries(log.lines).some(entry => isApplicationError(entry));
+	logsWithErrors.set(log, result);
+	return result;
+}
+
+export const getStartTime = ({pods}: Workload, {source}: ContainerLog): number | null =>
+	getContainerStartTime(pods?.find(pod => getName(pod) === source.pod) ?? {}, source.container);
+
+/** Old pods serve until Helm has finished, and then take a moment to stop. */
+const shutdownMs = 3000;
+
+/** Whether something last happened before the latest revision was deployed. */
+export function endedBeforeLatestRevision({history}: Facts, time: number | null): boolean {
+	const last = getLastRevision(history);
+	const created = parseTimestamp(last?.created ?? null);
+	if (last?.status !== 'deployed' || last.revision === 1 || created === null || time === null) {
+		return false;
+	}
+
+	return time <= created + (last.took ?? 0) * 1000 + shutdownMs;
+}
+
+export type OngoingErrors = ErrorTrend & {readonly log: ContainerLog};
+
+/** Lists the ready containers of a workload that keep logging errors or failing requests. */
+export const listOngoingErrors = (facts: Facts, workload: Workload): readonly OngoingErrors[] =>
+	(workload.logs ?? [])
+		.filter(log => log.purpose === 'sample' && hasErrors(log))
+		.flatMap(log => {
+			const window = {now: facts.now, startedAt: getStartTime(workload, log)};
+			const trend = findErrorTrend(getLogEntries(facts, log), window);
+			return trend?.isSustained && !endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time)
+				? [{...trend, log}]
+				: [];
+		});

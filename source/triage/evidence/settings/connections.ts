@@ -1,0 +1,105 @@
+/** What stands between a workload and the Services that it calls. */
+import {listDenyingPolicies, listPoliciesDenyingDns} from '../../../graph/network-policies.ts';
+import {hasPort, isHeadless} from '../../../graph/ports.ts';
+import {isPodActive, isPodReady, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {formatCount} from '../../../shared/format.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatNames, formatResource, toReference} from '../../causes/cause.ts';
+import {getWorkloads} from '../../facts/workloads.ts';
+import {isUnavailableError} from '../../resources/dependencies.ts';
+import type {Facts, Workload, Setting} from '../../types.ts';
+import {getPodOwner, getWideGraph, listCalls, referTo, type Call} from '../calls.ts';
+import {getNamespaceLabels, listPodsOrTemplate} from '../outside.ts';
+import {findSymptomOf} from '../symptoms.ts';
+
+/** Lists the policies that keep a workload from every pod behind a Service, or from looking up its name. */
+export function listPoliciesBetween(
+	facts: Facts,
+	workload: Workload,
+	{service, port, pods}: Call,
+): readonly ApiObject[] {
+	const policies = getWideGraph(facts).list('NetworkPolicy');
+	const client = listPodsOrTemplate(workload)[0]!;
+	const all = listAt(service, 'spec.ports');
+	const ports = port === null ? all : all.filter(item => textAt(item, 'port') === port);
+	const denials = (pods ?? []).map(server =>
+		listDenyingPolicies(policies, {
+			client,
+			server,
+			ports,
+			getNamespaceLabels: name => getNamespaceLabels(facts, name),
+		}),
+	);
+	const isDenied = denials.length > 0 && denials.every(({length}) => length > 0);
+	return isDenied ? denials[0]! : listPoliciesDenyingDns(policies, client);
+}
+
+/** Finds a node with a client but no ready server, from which a Service that keeps traffic local is unreachable. */
+export function findNodeWithoutEndpoint({pods: clients}: Workload, {service, pods}: Call): string | undefined {
+	const nodes = new Set(pods?.filter(pod => isPodReady(pod)).map(pod => textAt(pod, 'spec.nodeName')));
+	if (textAt(service, 'spec.internalTrafficPolicy') !== 'Local' || isHeadless(service) || nodes.size === 0) {
+		return undefined;
+	}
+
+	return clients
+		?.filter(pod => isPodActive(pod))
+		.flatMap(pod => textAt(pod, 'spec.nodeName') ?? [])
+		.find(node => !nodes.has(node));
+}
+
+function findMismatch(facts: Facts, workload: Workload, call: Call): string | null {
+	const {service, port} = call;
+	if (!hasPort(service, port) && !isHeadless(service)) {
+		const ports = listAt(service, 'spec.ports').flatMap(item => textAt(item, 'port') ?? []);
+		return `has no port ${port}, only ${formatNames(ports)}`;
+	}
+
+	const node = findNodeWithoutEndpoint(workload, call);
+	if (node !== undefined) {
+		return `has internalTrafficPolicy Local, and no ready pod on the client's node ${node}`;
+	}
+
+	const policies = listPoliciesBetween(facts, workload, call).map(policy => formatResource(referTo(policy)));
+	return policies.length === 0 ? null : `is not allowed by ${formatNames(policies)}`;
+}
+
+function describeEndpoints({pods, service}: Call): string {
+	if (pods === null) {
+		const target = textAt(service, 'spec.externalName');
+		return target === null ? 'exists' : `is an alias of ${target}`;
+	}
+
+	const ready = pods.filter(pod => isPodReady(pod));
+	const owners = new Set(ready.map(pod => formatResource(getPodOwner(pod))));
+	return `has ${formatCount(ready.length, 'ready endpoint')}${owners.size > 1 ? `, in ${formatNames(owners)}` : ''}`;
+}
+
+const maxCallsWithoutAddress = 2;
+
+/** An error need not name its server. A mismatch is listed even for a workload that reports no error. */
+function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setting[] {
+	const messages = findSymptomOf(facts, workload)?.messages ?? [];
+	const calls = listCalls(facts, workload);
+	const words = new Set(messages.join(' ').split(/[^\w-]+/u));
+	const named = calls.filter(({isInError, service}) => isInError || words.has(referTo(service).name));
+	const isUnnamedFailure = named.length === 0 && messages.some(message => isUnavailableError(message));
+	const failed = isUnnamedFailure && calls.length <= maxCallsWithoutAddress ? calls : named;
+	return calls.flatMap(call => {
+		const mismatch = findMismatch(facts, workload, call);
+		if (mismatch === null && !failed.includes(call)) {
+			return [];
+		}
+
+		return {
+			topic: 'call',
+			resource: toReference(workload),
+			summary: `${workload.name} calls ${formatResource(referTo(call.service))}, which ${mismatch ?? describeEndpoints(call)}`,
+			isMismatch: mismatch !== null,
+		};
+	});
+}
+
+export const describeCalls = (facts: Facts): readonly Setting[] =>
+	getWorkloads(facts)
+		.filter(({isHook}) => !isHook)
+		.flatMap(workload => describeWorkloadCalls(facts, workload));

@@ -1,0 +1,127 @@
+/** The fields of a failing container that its symptom makes relevant. */
+import {getClaimsByVolume, listClaimNames} from '../../../graph/claims.ts';
+import {getProbeTiming} from '../../../health/probes.ts';
+import type {ProbeType} from '../../../health/types.ts';
+import {getAllContainers, getName, listAt, objectAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
+import {isSameResource} from '../../facts/workloads.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
+import {formatResource, toReference} from '../../causes/cause.ts';
+import {listPaths, mentionsPath} from '../../facts/failure-kinds.ts';
+import type {Facts, Setting} from '../../types.ts';
+import type {Symptom} from '../symptoms.ts';
+import {getTimeline} from '../timeline.ts';
+
+type FailingContainer = {readonly pod: ApiObject; readonly spec: ApiObject};
+
+function findContainer({workload, pod: evaluated, errors}: Symptom): FailingContainer | null {
+	const pod = evaluated?.live ?? workload.pods?.find(item => getName(item) === errors?.log.source.pod);
+	const name = evaluated?.container ?? errors?.log.source.container;
+	const spec = getAllContainers(pod).find(container => container['name'] === name);
+	return pod && spec ? {pod, spec} : null;
+}
+
+const formatSeconds = (milliseconds: number): string => `${Math.round(milliseconds / 1000)}s`;
+
+export function describeProbe(_facts: Facts, {workload, pod}: Symptom): readonly Setting[] {
+	const type = (['liveness', 'startup'] satisfies ProbeType[]).find(item => pod?.problem?.code === `${item}-probe`);
+	const container = pod?.containers.find(({name}) => name === pod.container);
+	if (type === undefined || container === undefined) {
+		return [];
+	}
+
+	const {spec, lastRun} = container;
+	const budget = getProbeTiming(spec, type).maxBudget;
+	const startup =
+		'startupProbe' in spec
+			? `after a startupProbe of ${formatSeconds(getProbeTiming(spec, 'startup').maxBudget)}`
+			: 'and there is no startupProbe';
+	const parts = [
+		`The ${type}Probe allows about ${formatSeconds(budget)}${type === 'liveness' ? `, ${startup}` : ''}`,
+		typeof lastRun?.durationMs === 'number' && `the last run ended after ${formatSeconds(lastRun.durationMs)}`,
+	];
+	return [
+		{topic: 'probe', resource: toReference(workload), summary: parts.filter(Boolean).join('; '), isMismatch: false},
+	];
+}
+
+const fileAccessPattern =
+	/permission denied|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|read-only file|\bEROFS|AccessDeniedException: \//iu;
+
+function describeMount({pod, spec}: FailingContainer, path: string): string {
+	const mount = listAt(spec, 'volumeMounts')
+		.filter(item => mentionsPath(path, textAt(item, 'mountPath') ?? ''))
+		.toSorted((a, b) => textAt(b, 'mountPath')!.length - textAt(a, 'mountPath')!.length)[0];
+	if (mount === undefined) {
+		const isReadOnly = objectAt(spec, 'securityContext')['readOnlyRootFilesystem'] === true;
+		return `${path} is on the ${isReadOnly ? 'read-only ' : ''}root file system`;
+	}
+
+	const claim = getClaimsByVolume(pod).get(mount['name']);
+	const volume = listAt(pod, 'spec.volumes').find(({name}) => name === mount['name']) ?? {};
+	const source =
+		claim === undefined
+			? `${Object.keys(volume).find(key => key !== 'name')} volume ${textAt(mount, 'name')}`
+			: `PersistentVolumeClaim/${claim}`;
+	return `${textAt(mount, 'mountPath')} is ${source}${mount['readOnly'] === true ? ', read-only' : ''}`;
+}
+
+export function describeUser(_facts: Facts, symptom: Symptom): readonly Setting[] {
+	const message = symptom.messages.find(text => fileAccessPattern.test(text));
+	const container = findContainer(symptom);
+	if (message === undefined || container === null) {
+		return [];
+	}
+
+	const {pod, spec} = container;
+	const user = textAt(spec, 'securityContext.runAsUser') ?? textAt(pod, 'spec.securityContext.runAsUser');
+	const group = textAt(pod, 'spec.securityContext.fsGroup');
+	const paths = listPaths(message);
+	const mounted = paths.find(path =>
+		listAt(spec, 'volumeMounts').some(item => mentionsPath(path, textAt(item, 'mountPath') ?? '')),
+	);
+	const path = mounted ?? paths.at(-1);
+	const parts = [
+		`Runs as ${user === null ? "the image's user" : `user ${user}`}, ${group === null ? 'without fsGroup' : `with fsGroup ${group}`}`,
+		path !== undefined && describeMount(container, path),
+	];
+	return [
+		{
+			topic: 'user',
+			resource: toReference(symptom.workload),
+			summary: parts.filter(Boolean).join('; '),
+			isMismatch: false,
+		},
+	];
+}
+
+/** What a pod that was replaced without a change does differently from its predecessor, or inherits from it. */
+export function describeReplacement(facts: Facts, symptom: Symptom): readonly Setting[] {
+	const {workload} = symptom;
+	const container = findContainer(symptom);
+	const isReplaced = getTimeline(facts).some(
+		entry => entry.source === 'pod' && isSameResource(entry.resource!, workload),
+	);
+	if (container === null || !isReplaced) {
+		return [];
+	}
+
+	const created = timeAt(container.pod, 'metadata.creationTimestamp') ?? 0;
+	const hooks = ['postStart', 'preStop'].flatMap(hook => {
+		const handler = objectAt(container.spec, `lifecycle.${hook}`);
+		return Object.keys(handler).length === 0 ? [] : `${hook} hook ${JSON.stringify(handler)}`;
+	});
+	const claims = (facts.related?.claims ?? [])
+		.filter(claim => listClaimNames(container.pod).includes(getName(claim)))
+		.map(claim => {
+			const older = (created - (timeAt(claim, 'metadata.creationTimestamp') ?? created)) / 1000;
+			const age = older < 5 ? 'as new as the pod' : `${formatShortDuration(older)} older than the pod`;
+			return `${formatResource({kind: 'PersistentVolumeClaim', name: getName(claim)})} is ${age}`;
+		});
+	return [...hooks, ...claims].map(summary => ({
+		topic: 'replacement',
+		resource: toReference(workload),
+		summary,
+		isMismatch: false,
+	}));
+}
