@@ -120,6 +120,8 @@ export type Option = {
 	readonly title: string;
 	readonly risk: Risk;
 	readonly command: string | null;
+	/** Plain Helm, if it does the same as `command` apart from the backup and the recovery check. Only JSON has it. */
+	readonly helmCommand?: string | undefined;
 	readonly needs: readonly Prerequisite[];
 	readonly effect: string;
 	readonly undo: string;

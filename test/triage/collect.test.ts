@@ -44,7 +44,7 @@ describe('triageRelease', () => {
 				triage: {
 					verdict: 'stale',
 					recommended: {
-						command:
+						helmCommand:
 							'helm rollback api 1 --kube-context=eu --namespace=payments --history-max=0 --wait=watcher --timeout=5m0s',
 					},
 				},
@@ -64,7 +64,7 @@ describe('triageRelease', () => {
 		const result = await triage({helm: createHelmRunner(async () => fail('helm-missing', 'There is no helm.'))});
 		expect(result).toMatchObject({
 			ok: true,
-			value: {triage: {recommended: {command: expect.stringContaining('--wait --timeout') as string}}},
+			value: {triage: {recommended: {helmCommand: expect.stringContaining('--wait --timeout') as string}}},
 		});
 		expect(result.ok && result.value.triage.unknown.map(({what}) => what)).toEqual(wording());
 	});

@@ -99,22 +99,23 @@ describe('recommended command', () => {
 		expect(triageRecords(lock).recommended).toMatchObject({
 			id: 'rollback',
 			revision: 1,
-			command:
+			command: 'helm-triage rollback web 1 --context=eu --namespace=shop',
+			helmCommand:
 				'helm rollback web 1 --kube-context=eu --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s',
 		});
 	});
 
 	it('uses portable flags for Helm 3 or an unknown version', () => {
 		const portable = 'helm rollback web 1 --kube-context=eu --namespace=shop --history-max=0 --wait --timeout=5m0s';
-		expect(triageRecords(lock, {helm: toKnown(helm3)}).recommended?.command).toBe(portable);
-		expect(triageRecords(lock, {helm: notRequested}).recommended?.command).toBe(portable);
+		expect(triageRecords(lock, {helm: toKnown(helm3)}).recommended?.helmCommand).toBe(portable);
+		expect(triageRecords(lock, {helm: notRequested}).recommended?.helmCommand).toBe(portable);
 	});
 
 	it('includes shell-quoted connection flags', () => {
 		expect(
 			triageRecords(lock, {
 				target: {context: 'eu prod', namespace: 'shop', flags: ['--kubeconfig=/home/me/my config']},
-			}).recommended?.command,
+			}).recommended?.helmCommand,
 		).toBe(
 			"helm rollback web 1 --kube-context='eu prod' --namespace=shop --kubeconfig='/home/me/my config' --history-max=0 --wait=watcher --timeout=5m0s",
 		);
@@ -124,7 +125,7 @@ describe('recommended command', () => {
 		const {recommended} = triageRecords(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
 		expect(formatNeeds(recommended?.needs)).toMatchInlineSnapshot(
-			`"access to the cluster these records came from; then run: helm rollback web 1 --namespace=shop --history-max=0 --wait --timeout=5m0s"`,
+			`"access to the cluster these records came from; then run: helm-triage rollback web 1"`,
 		);
 	});
 
@@ -262,7 +263,7 @@ describe('interrupted uninstall', () => {
 			},
 		]);
 		expect(findings[0]?.options.map(({command}) => command)).toEqual([
-			'helm rollback web 1 --kube-context=eu --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s',
+			'helm-triage rollback web 1 --context=eu --namespace=shop',
 			'helm-triage uninstall web --context=eu --namespace=shop',
 			'helm-triage uninstall web --no-hooks --context=eu --namespace=shop',
 		]);

@@ -36,7 +36,7 @@ describe('printed commands', () => {
 	it.each(['sql', 'configmap'] as const)('select the %s driver for Helm', driver => {
 		const history = buildHistory(...locked);
 		const {recommended} = triage(buildFacts({...history, release: {...history.release, driver}}));
-		expect(recommended?.command).toEqual(wording());
+		expect(recommended?.helmCommand).toEqual(wording());
 	});
 });
 

@@ -151,13 +151,14 @@ const serializeTriageFinding = (finding: Finding, output: Output, note: TeamNote
 };
 
 const serializeTriageOption = (
-	{id, title, risk, command, needs, effect, undo, isGuess = false}: Option,
+	{id, title, risk, command, helmCommand, needs, effect, undo, isGuess = false}: Option,
 	output: Output,
 ): SafeJson => ({
 	id: safeLiteral(id),
 	title: output.text(title),
 	risk: safeLiteral(risk),
-	command: output.command(command),
+	command: output.command(helmCommand ?? command),
+	guidedCommand: output.command(command),
 	needs: output.text(formatNeeds(needs)),
 	effect: output.text(effect),
 	undo: output.text(undo),

@@ -23,24 +23,23 @@ import type {Prerequisite} from '../prerequisites.ts';
 import {formatArguments, getCommandName, type OptionRequest, type RepairArguments} from '../request.ts';
 import type {Facts, Option, Risk} from '../types.ts';
 
-export type OptionCommand = Pick<Option, 'command' | 'needs' | 'request'>;
+export type OptionCommand = Pick<Option, 'command' | 'helmCommand' | 'needs' | 'request'>;
 
 /** Offline input has no cluster, so access to it becomes a prerequisite. */
 function formatCommand(
 	{target}: Facts,
 	parts: readonly string[],
 	invalidName: string | null = null,
-	environment = '',
 ): OptionCommand {
 	const error =
 		invalidName ?? (parts.some(part => hasControlCharacters(part)) ? 'one contains a control character' : null);
 	if (target === null) {
-		const next = error === null ? [{kind: 'run', command: environment + quoteCommand(parts)} as const] : [];
+		const next = error === null ? [{kind: 'run', command: quoteCommand(parts)} as const] : [];
 		return {command: null, needs: ['access to the cluster these records came from', ...next]};
 	}
 
 	return error === null
-		? {command: environment + quoteCommand(parts), needs: []}
+		? {command: quoteCommand(parts), needs: []}
 		: {command: null, needs: [`names that are safe to use in a command: ${error}`]};
 }
 
@@ -89,23 +88,17 @@ function buildRollbackCommand(facts: Facts, to: number, forceConflicts: boolean)
 		return {...guided, command: null, needs: [blockingRecord]};
 	}
 
-	if (release.targetNamespace !== undefined || getRevisionByNumber(history, to)?.record.decoded?.release?.sequenced) {
+	const isSequenced = getRevisionByNumber(history, to)?.record.decoded?.release?.sequenced;
+	if (target === null || release.targetNamespace !== undefined || isSequenced) {
 		return guided;
 	}
 
-	const location = {
-		release: release.name,
-		...(target ?? {context: null, namespace: release.namespace ?? '', flags: []}),
-	};
+	const location = {release: release.name, ...target};
 	const policy = {...getPolicyValues(facts.policies.rollback), ...(forceConflicts && {forceConflicts})};
-	const parts = buildHelmRollbackCommand({
-		...location,
-		helm: target !== null && helm.known ? helm.value : null,
-		to,
-		policy,
-	});
+	const parts = buildHelmRollbackCommand({...location, helm: helm.known ? helm.value : null, to, policy});
 	const environment = release.driver === 'secret' ? '' : `HELM_DRIVER=${release.driver} `;
-	return {...guided, ...formatCommand(facts, parts, validateCommandTarget(location), environment)};
+	const {command} = formatCommand(facts, parts, validateCommandTarget(location));
+	return command === null || guided.command === null ? guided : {...guided, helmCommand: environment + command};
 }
 
 type RollbackOptionInput = {
@@ -208,6 +201,7 @@ export function buildTriageCommand(facts: Facts, request: OptionRequest): Option
 			['helm-triage', action, ...(action === 'undo' ? [] : [name]), ...formatArguments(request), ...flags],
 			validateTriageCommandTarget({release: name, namespace, connectionFlags}),
 		),
+		helmCommand: undefined,
 		request,
 	};
 }

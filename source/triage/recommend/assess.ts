@@ -127,13 +127,14 @@ export function assessOption(
 			];
 	const list = <Key extends keyof Objection>(key: Key) =>
 		objections.map(objection => objection[key]).filter(value => value !== undefined);
-	const {command, needs, request = proposed.request} = list('command').at(-1) ?? proposed;
+	const {command, helmCommand, needs, request = proposed.request} = list('command').at(-1) ?? proposed;
 	const risks = new Set([proposed.risk, ...list('risk')]);
 	return {
 		option: {
 			...proposed,
 			...(request && {request}),
 			command,
+			helmCommand,
 			needs: [...needs, ...list('needs').flat()],
 			risk: (['high', 'medium'] as const).find(risk => risks.has(risk)) ?? 'low',
 			effect: [list('blocker')[0] ?? proposed.effect, ...list('warning')].join(' '),

@@ -215,14 +215,13 @@ describe('release policy in triage', () => {
 	});
 
 	it("adds the policy's flags to suggested commands", async () => {
-		const {stdout} = await cli(['triage', 'web', '--full'], {
+		const {stdout} = await cli(['triage', 'web', '-o', 'json'], {
 			config: `${teamConfig}    upgrade: {on_failure: rollback}\n`,
 		});
 		expect(stdout).toContain(
 			'--history-max=2 --wait=legacy --wait-for-jobs --timeout=30m0s --no-hooks --cleanup-on-fail',
 		);
-		expect(stdout.replaceAll(/\s+/gv, ' ')).toEqual(
-			wording('--timeout=30m0s', '--wait=legacy', '--wait-for-jobs', '--no-hooks', '--history-max=2'),
-		);
+		expect(stdout).toMatch(/"guidedCommand": ?"helm-triage rollback web 2 /v);
+		expect(stdout).toMatch(/your policy adds [^"]*--timeout=30m0s/v);
 	});
 });

@@ -98,15 +98,15 @@ describe('release screen', () => {
 		await release.see('1 Triage', 'Options');
 	});
 
-	it('copies the Helm command to the clipboard and displays it', async () => {
+	it('copies the guided command to the clipboard and displays it', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'payments/api');
 		await release.see(option('rollback', 1));
 		release.press('copy');
-		await release.see('helm rollback api 1');
+		await release.see('helm-triage rollback api 1');
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
 		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
-			/^helm rollback api 1 --kube-context=demo --namespace=payments .*--history-max=0/v,
+			/^helm-triage rollback api 1 .*--namespace=payments/v,
 		);
 	});
 
