@@ -39,7 +39,7 @@ const triageStages = [
 	/^triage\/(?:(?:causes|collect|edits|facts|options|ownership|resources)\/|(?:changes|owners|prerequisites|request|revisions|timeline-entry|types)\.ts)/v,
 	/^triage\/evidence\//v,
 	/^triage\/detect\//v,
-	/^triage\/(?:link\/|verdict\.ts)/v,
+	/^triage\/(?:link\/|(?:state|verdict)\.ts)/v,
 	/^triage\/blame\//v,
 	/^triage\/recommend\//v,
 	/^triage\/render\//v,

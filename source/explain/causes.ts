@@ -5,18 +5,22 @@ import {extractInnermostError} from './error-text.ts';
 import type {ExplainFinding} from './types.ts';
 
 /** A diagnosis that is more specific than the runbook rule of an error, and replaces its advice. */
-export type ErrorCause = CauseEntry & {
+export type ErrorCause = Omit<CauseEntry, 'label'> & {
 	readonly code: string;
 	readonly meaning: string;
 	/** The value or name that the message blames. */
 	readonly subject?: string;
 };
 
-const knownCauses: readonly ErrorCause[] = Object.values(causeCatalog).flatMap(entries =>
+const knownCauses: ReadonlyArray<ErrorCause & CauseEntry> = Object.values(causeCatalog).flatMap(entries =>
 	Object.entries(entries).map(([code, entry]) => ({code, meaning: `${entry.title}.`, ...entry})),
 );
 
 export const getErrorCause = (code: string): ErrorCause => knownCauses.find(cause => cause.code === code)!;
+
+/** Returns undefined for a code that is only the ID of a rule. */
+export const findCauseLabel = (code: string): string | undefined =>
+	knownCauses.find(cause => cause.code === code)?.label;
 
 /** Converts all quote styles to double quotes, preserving offsets and apostrophes inside words. */
 export const normalizeQuotes = (text: string): string =>

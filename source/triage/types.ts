@@ -2,6 +2,7 @@ import type {Policy, PolicyOperation} from '../config/policy.ts';
 import type {MatchScore} from '../drift/match-score.ts';
 import type {DriftReport} from '../drift/types.ts';
 import type {Confidence, ExplainFinding, RuleId, Severity} from '../explain/types.ts';
+import type {ReleaseState} from '../health/release-state.ts';
 import type {ContainerLog, EventRecord, Health} from '../health/types.ts';
 import type {Verdict} from '../health/verdict.ts';
 import type {HelmBinary} from '../helm/types.ts';
@@ -362,6 +363,8 @@ type RevisionMatch = Omit<MatchScore, 'images'> & {
 /** The diagnosis shown by the `triage` command and the decision tab. */
 export type Triage = {
 	readonly release: ReleaseReference;
+	/** What every screen and command calls the release. */
+	readonly state: ReleaseState;
 	/** The lock's verdict, `none` when there is no lock. */
 	readonly verdict: LockVerdict;
 	readonly lock: Lock | null;

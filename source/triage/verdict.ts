@@ -9,6 +9,7 @@ import type {Cause} from './causes/types.ts';
 import {doubtLabels, findDoubt} from './facts/doubts.ts';
 import {getWorkloads, isSameResource} from './facts/workloads.ts';
 import type {Diagnosis} from './link/types.ts';
+import {decideState} from './state.ts';
 import type {Facts, Finding, Triage} from './types.ts';
 
 export const listProblems = ({findings}: Pick<Triage, 'findings'>): readonly Finding[] =>
@@ -124,6 +125,33 @@ function judgeCoverage(facts: Facts, {findings, live, hasUnreadWorkloads}: Obser
 	return live.ready < live.objects ? unknown(`${live.ready} of ${live.objects} resources ready`) : working;
 }
 
+const shortDoubtLabels = {
+	'no-run': 'no completed run',
+	'no-replicas': 'no replicas',
+	unread: 'pods not read',
+	unready: 'not ready yet',
+	young: 'just started',
+} as const satisfies Record<keyof typeof doubtLabels, string>;
+
+/** Says in the width of a column why a release without failures is not known to work. */
+function labelDoubt(facts: Facts, diagnoses: readonly Diagnosis[], {live, hasUnreadWorkloads}: Observed): string {
+	const status = getLastRevision(facts.history)?.status ?? 'no usable record';
+	if (status !== 'deployed') {
+		return status;
+	}
+
+	const [doubt] = getWorkloads(facts).flatMap(item => (item.isHook ? [] : (findDoubt(facts, item) ?? [])));
+	if (doubt !== undefined) {
+		return shortDoubtLabels[doubt];
+	}
+
+	if (live === null || live.unread > 0 || hasUnreadWorkloads) {
+		return 'not fully read';
+	}
+
+	return diagnoses.some(({root}) => root.code === 'log-errors') ? 'errors in log' : 'not ready yet';
+}
+
 const maxNamedWorkloads = 3;
 
 /** `diagnoses` are in the order of the findings. */
@@ -131,7 +159,7 @@ export function judgeRelease(
 	facts: Facts,
 	diagnoses: readonly Diagnosis[],
 	observed: Observed,
-): Pick<Triage, 'observed' | 'workloads' | 'unproven'> {
+): Pick<Triage, 'state' | 'observed' | 'workloads' | 'unproven'> {
 	const failures = observed.findings.filter(finding => isFailure(facts, finding));
 	const workloads = judgeWorkloads(
 		facts,
@@ -142,12 +170,16 @@ export function judgeRelease(
 		workloads.filter(({status}) => status === 'unknown'),
 		({reason}) => reason,
 	);
+	const verdict = findWorstVerdict([
+		...failures.map(({cause, title}) => failing(cause ? labelCause(cause) : title.replace(/\.$/u, ''))),
+		...workloads.map(item => ({...item, reason: item.reason && `${formatResource(item)}: ${item.reason}`})),
+		judgeCoverage(facts, observed),
+	]);
+	const isDeployed = getLastRevision(facts.history)?.status === 'deployed';
+	const doubt = verdict.status === 'working' ? null : labelDoubt(facts, diagnoses, observed);
 	return {
-		observed: findWorstVerdict([
-			...failures.map(({cause, title}) => failing(cause ? labelCause(cause) : title.replace(/\.$/u, ''))),
-			...workloads.map(item => ({...item, reason: item.reason && `${formatResource(item)}: ${item.reason}`})),
-			judgeCoverage(facts, observed),
-		]),
+		state: decideState(observed.findings, isDeployed, doubt),
+		observed: verdict,
 		workloads,
 		unproven: Array.from(
 			unproven,

@@ -1,6 +1,7 @@
 import {globSync, readFileSync} from 'node:fs';
 import {describe, expect, it} from 'vitest';
 import {causeCatalog} from '../../source/explain/catalog/causes.ts';
+import {runbookRules} from '../../source/explain/catalog/runbook.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
 
 const codes = Object.values(causeCatalog).flatMap(entries => Object.keys(entries));
@@ -8,6 +9,11 @@ const codes = Object.values(causeCatalog).flatMap(entries => Object.keys(entries
 describe('the catalogue of causes', () => {
 	it('has each code once', () => {
 		expect(codes.filter((code, index) => codes.indexOf(code) !== index)).toEqual([]);
+	});
+
+	it('has labels that fit the PROBLEM column, as have the rules', () => {
+		const entries = [...Object.values(causeCatalog).flatMap(entries => Object.values(entries)), ...runbookRules];
+		expect(entries.map(({label}) => label).filter(({length}) => length === 0 || length > 16)).toEqual([]);
 	});
 
 	it('has no text that the redactor takes for a secret', () => {

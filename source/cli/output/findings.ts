@@ -100,6 +100,7 @@ export function serializeTriage(triage: Triage, output: Output, notes: TeamNotes
 	const {findings, recommended, lastUpgrade} = triage;
 	return {
 		release: serializeReleaseReference(triage.release, output),
+		state: {name: safeLiteral(triage.state.name), problem: output.text(triage.state.problem)},
 		verdict: safeLiteral(triage.verdict),
 		observed: serializeVerdict(triage.observed, output),
 		workloads: triage.workloads.map(workload => ({

@@ -11,11 +11,11 @@ import type {Rule} from './types.ts';
 const pages = {...lockRules, ...recordRules, ...ownershipRules, ...operationRules, ...changeRules, ...resourceRules};
 
 export function getRule(id: Rule['id'], vocabulary = commandLineVocabulary): Rule {
-	const {title, severity, ...page} = pages[id];
+	const {label, title, severity, ...page} = pages[id];
 	const [evidence, safe] = [page.evidence, page.safe].map(advice =>
 		typeof advice === 'string' ? advice : advice(vocabulary),
 	);
-	return {id, title, severity, page: {...page, evidence: evidence!, safe: safe!}};
+	return {id, label, title, severity, page: {...page, evidence: evidence!, safe: safe!}};
 }
 
 export const runbookRules: readonly Rule[] = ruleIds.map(id => getRule(id));

@@ -10,13 +10,22 @@ type RulePage = {
 	readonly sources: readonly string[];
 };
 
+/** Names a problem in a table column, in at most 16 characters: `crash loop`. */
+type Label = string;
+
 /** A class of problems with a page in the runbook. `severity` is the usual severity of its findings. */
-export type Rule = {readonly id: RuleId; readonly title: string; readonly severity: Severity; readonly page: RulePage};
+export type Rule = {
+	readonly id: RuleId;
+	readonly label: Label;
+	readonly title: string;
+	readonly severity: Severity;
+	readonly page: RulePage;
+};
 
 /** Advice that names a command or a flag takes its words from the front end. */
 type Advice = string | ((vocabulary: Vocabulary) => string);
 
-type RuleEntry = Pick<Rule, 'title' | 'severity'> &
+type RuleEntry = Pick<Rule, 'label' | 'title' | 'severity'> &
 	Omit<RulePage, 'evidence' | 'safe'> &
 	Readonly<Record<'evidence' | 'safe', Advice>>;
 
@@ -24,6 +33,7 @@ export type RulePages = Partial<Record<RuleId, RuleEntry>>;
 
 /** A specific reason for a problem. The texts have no final period, except for `meaning`. */
 export type CauseEntry = {
+	readonly label: Label;
 	readonly title: string;
 	readonly meaning?: string;
 	/** An instruction. */

@@ -26,6 +26,10 @@ export type ReleaseHealth = {
 	readonly failing?: number;
 	/** In Kubernetes terms where there is one, such as `OOMKilled`. */
 	readonly problem: string | null;
+	/** The cause code of the problem, if the pods show one. */
+	readonly code?: string | undefined;
+	/** Whether the failing pods come in addition to enough ready ones. */
+	readonly isSurge?: boolean;
 	/** Differs whenever a workload, or a pod of an unready workload, has changed. */
 	readonly version: string;
 	readonly workloads: readonly string[];
@@ -75,7 +79,7 @@ function evaluateWorkload(
 	workload: WorkloadSummary,
 	pods: readonly EvaluatedPod[],
 	now: number,
-): Pick<ReleaseHealth, 'status' | 'problem' | 'failing'> {
+): Pick<ReleaseHealth, 'status' | 'problem' | 'failing' | 'code' | 'isSurge'> {
 	const {kind, status, ready, desired, failure, changedAt} = workload;
 	const failing = pods
 		.filter(pod => isWorkloadFailure(workload, pod))
@@ -88,7 +92,13 @@ function evaluateWorkload(
 			: labelPodProblem(failing[0], ready >= desired);
 	if (problem !== null) {
 		const stable = ready - failing.filter(pod => pod.ready && pod.status === 'failed').length;
-		return {status: stable <= 0 && desired > 0 ? 'down' : 'degraded', problem, failing: failing.length};
+		return {
+			status: stable <= 0 && desired > 0 ? 'down' : 'degraded',
+			problem,
+			failing: failing.length,
+			code: failing[0]?.problem?.code,
+			isSurge: ready >= desired && failing.every(pod => !pod.ready),
+		};
 	}
 
 	if (status === 'ready' || status === 'unknown') {
@@ -246,7 +256,10 @@ export function getReleaseHealth(
 		0,
 	);
 	const problem = `${first.kind}/${first.name} ${missing.length > 1 ? `and ${missing.length - 1} more are` : 'is'} missing`;
-	return combineHealth({...noWorkloads, status: 'down', desired, problem, isVerified: true}, health);
+	return combineHealth(
+		{...noWorkloads, status: 'down', desired, problem, code: 'resource-deleted', isVerified: true},
+		health,
+	);
 }
 
 export const isUnhealthy = ({status}: ReleaseHealth): boolean => status === 'down' || status === 'degraded';

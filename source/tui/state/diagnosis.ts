@@ -1,5 +1,5 @@
 import type {ChangePhrase} from '../../diff/revision-changes.ts';
-import type {ReleaseState, TriagedState} from '../../health/release-state.ts';
+import type {ListedState, TriagedState} from '../../health/release-state.ts';
 import {getRevisionVerdict} from '../../health/verdict.ts';
 import type {TriagedRelease} from '../../triage/pipeline.ts';
 import {describeChecks, getHealthVerdict} from '../../triage/render/view.ts';
@@ -9,7 +9,7 @@ import type {Glyph} from './model.ts';
 
 /** What the list, the header and the tabs show of one diagnosis, so that they agree. */
 
-export const glyphsByState: Readonly<Record<ReleaseState, Glyph | null>> = {
+export const glyphsByListedState: Readonly<Record<ListedState, Glyph | null>> = {
 	needs: 'broken',
 	findings: 'attention',
 	running: 'progress',
@@ -24,7 +24,7 @@ export const glyphsByState: Readonly<Record<ReleaseState, Glyph | null>> = {
 const verdictGlyphs = {failing: 'broken', unknown: null, working: 'fine'} as const;
 
 export const getFindingGlyph = ({triage, history}: TriagedRelease, finding?: Finding): Glyph | null =>
-	glyphsByState[getTriagedState(triage, history, finding)];
+	glyphsByListedState[getTriagedState(triage, history, finding)];
 
 export type ChangesByRevision = ReadonlyMap<number | null, readonly ChangePhrase[]>;
 

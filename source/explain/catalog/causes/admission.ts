@@ -9,6 +9,7 @@ const listWebhooks = ['kubectl', 'get', 'validatingwebhookconfigurations,mutatin
 /** The errors of webhooks and policies. They can contain any text, so no other cause is looked for in them. */
 export const webhookCauses: CauseEntries = {
 	'admission-denied': {
+		label: 'admission denied',
 		title: 'An admission webhook or policy denies a request',
 		meaning: 'The webhook or policy works, and rejects the resource for the reason in its message.',
 		fix: 'Make the change that its message asks for',
@@ -18,6 +19,7 @@ export const webhookCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'webhook-certificate': {
+		label: 'webhook TLS',
 		title: 'The API server does not trust the certificate of an admission webhook',
 		meaning:
 			'The caBundle of the webhook configuration is empty or outdated, or the certificate has expired or names ' +
@@ -30,6 +32,7 @@ export const webhookCauses: CauseEntries = {
 		pattern: matchWebhookCall('x509:|root certificates|tls: (?:bad|unknown|expired|failed to verify) certificate'),
 	},
 	'webhook-path-not-served': {
+		label: 'webhook 404',
 		title: 'An admission webhook answers 404',
 		meaning:
 			'The server is reachable, but does not serve the path in the webhook configuration. Usually the ' +
@@ -40,6 +43,7 @@ export const webhookCauses: CauseEntries = {
 		pattern: matchWebhookCall(String.raw`could not find the requested resource|\b404 (?:page )?not found`),
 	},
 	'webhook-bad-response': {
+		label: 'webhook error',
 		title: 'An admission webhook answers with an error',
 		meaning: 'The server is reachable, but failed or did not return a valid AdmissionReview over HTTPS.',
 		fix: "Read the logs of the webhook's pods, and check that its Service points at the HTTPS port",
@@ -50,6 +54,7 @@ export const webhookCauses: CauseEntries = {
 		),
 	},
 	'webhook-service-missing': {
+		label: 'webhook missing',
 		title: 'The Service of an admission webhook does not exist',
 		meaning: 'The configuration outlived its Service, as after an uninstall, or was created before it.',
 		fix: 'Reinstall the component behind the webhook, or ask its owner whether the configuration is a leftover',
@@ -59,6 +64,7 @@ export const webhookCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'webhook-timeout': {
+		label: 'webhook timeout',
 		title: 'The API server cannot reach an admission webhook in time',
 		meaning:
 			'A firewall or NetworkPolicy blocks the path from the control plane to the pods, or they are overloaded.',
@@ -71,6 +77,7 @@ export const webhookCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'webhook-unavailable': {
+		label: 'webhook down',
 		title: 'An admission webhook does not respond',
 		meaning: 'No ready pod accepts connections behind its Service. They may still be starting.',
 		fix: 'Wait for the pods behind it or restore them, then retry',
@@ -82,6 +89,7 @@ export const webhookCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'webhook-rejects-dry-run': {
+		label: 'no dry run',
 		title: 'An admission webhook does not support dry runs',
 		meaning: 'It declares side effects, so the API server rejects a server-side dry run.',
 		fix: 'Use a client-side dry run, or update the webhook to sideEffects: None',
@@ -89,6 +97,7 @@ export const webhookCauses: CauseEntries = {
 		pattern: /webhook "(?<subject>[^"]+)" does not support dry run/iu,
 	},
 	'conversion-webhook-failed': {
+		label: 'CRD conversion',
 		title: 'The conversion webhook of a CRD fails',
 		meaning: 'The API server needs it to read and write this kind in another version than the stored one.',
 		fix: 'Restore the operator that serves it, and check the Service and caBundle in spec.conversion of the CRD',
@@ -100,6 +109,7 @@ export const webhookCauses: CauseEntries = {
 /** The errors of the API server's built-in admission plugins and authorizer. */
 export const admissionCauses: CauseEntries = {
 	'quota-needs-resources': {
+		label: 'quota rejects',
 		title: 'A ResourceQuota requires requests or limits',
 		meaning:
 			'The quota counts these resources, so every container must set them, including init containers and hooks.',
@@ -109,6 +119,7 @@ export const admissionCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'quota-exceeded': {
+		label: 'quota exceeded',
 		title: 'A ResourceQuota is exhausted',
 		meaning: 'The request would exceed the quota of the namespace. A rolling update briefly needs extra pods.',
 		fix: 'Raise the quota or lower the usage',
@@ -117,6 +128,7 @@ export const admissionCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'limit-range': {
+		label: 'LimitRange',
 		title: 'A request or limit is outside the LimitRange of the namespace',
 		meaning: 'The message gives the allowed and the requested amount.',
 		fix: 'Set the resources within the range, or have the LimitRange changed',
@@ -124,6 +136,7 @@ export const admissionCauses: CauseEntries = {
 		pattern: /(?:usage|request ratio) per (?:Container|Pod|PersistentVolumeClaim)/u,
 	},
 	'pod-security': {
+		label: 'Pod Security',
 		title: 'Pod Security admission rejects the pods',
 		meaning: 'The namespace enforces a level that the pod does not meet. The message lists each field to set.',
 		fix: 'Meet the Pod Security level of the namespace',
@@ -132,6 +145,7 @@ export const admissionCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'security-constraint': {
+		label: 'security policy',
 		title: 'No SecurityContextConstraint or PodSecurityPolicy admits the pod',
 		meaning:
 			'The ServiceAccount may use none that allows this securityContext. A fixed user ID is the usual reason.',
@@ -140,6 +154,7 @@ export const admissionCauses: CauseEntries = {
 		pattern: /unable to validate against any|PodSecurityPolicy: unable to admit pod/iu,
 	},
 	'class-missing': {
+		label: 'class missing',
 		title: 'The PriorityClass or RuntimeClass does not exist',
 		meaning: 'The API server rejects pods that name a missing class.',
 		fix: 'Create the class, or correct priorityClassName or runtimeClassName',
@@ -147,6 +162,7 @@ export const admissionCauses: CauseEntries = {
 		pattern: /(?:no PriorityClass with name |pod rejected: RuntimeClass ")(?<subject>[\w.-]+)/iu,
 	},
 	'namespace-terminating': {
+		label: 'namespace ending',
 		title: 'The namespace is being deleted',
 		meaning: 'Nothing can be created in it, and the deletion cannot be canceled.',
 		fix: 'Recreate it once it is gone, or use another one',
@@ -155,6 +171,7 @@ export const admissionCauses: CauseEntries = {
 		hasDetector: true,
 	},
 	'namespace-missing': {
+		label: 'no namespace',
 		title: 'The namespace does not exist',
 		meaning: '--create-namespace creates only the namespace of the release, not others that resources name.',
 		fix: 'Create the namespace or pass --create-namespace, and check the name and the kube context',
@@ -162,6 +179,7 @@ export const admissionCauses: CauseEntries = {
 		pattern: /\bnamespaces "(?<subject>[^"]+)" not found/iu,
 	},
 	'crd-terminating': {
+		label: 'CRD terminating',
 		title: 'The CRD is being deleted',
 		meaning: 'No resource of this kind can be created. The deletion waits for the finalizers of the existing ones.',
 		fix: 'Wait until the CRD is gone, then install it again',
@@ -169,6 +187,7 @@ export const admissionCauses: CauseEntries = {
 		pattern: /custom resource definition is terminating/iu,
 	},
 	'kind-not-served': {
+		label: 'unknown kind',
 		title: 'The cluster does not serve a kind',
 		meaning:
 			'Its CRD is missing or lacks this version. Helm installs crds/ only on the first install, and cannot use a ' +
@@ -182,6 +201,7 @@ export const admissionCauses: CauseEntries = {
 			/(?:no matches for kind "|Make sure the ")(?<subject>\w+)|ensure CRDs are installed|requested resource \((?:post|patch) \w+\.\w/iu,
 	},
 	'rbac-escalation': {
+		label: 'RBAC escalation',
 		title: 'A role grants permissions that the Helm user does not have',
 		meaning: 'Kubernetes lets a user create or bind only roles whose permissions they hold themselves.',
 		fix: 'Grant the user the listed permissions, or have an administrator create the role and turn it off in the chart',

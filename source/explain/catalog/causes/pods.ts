@@ -2,6 +2,7 @@ import type {CauseEntries} from '../types.ts';
 
 export const podCauses: CauseEntries = {
 	'image-pull': {
+		label: 'image pull',
 		title: 'A pod cannot pull its image',
 		meaning: 'The image does not exist, or the node cannot reach or log in to the registry.',
 		fix: 'Correct the image or imagePullSecrets',
@@ -9,6 +10,7 @@ export const podCauses: CauseEntries = {
 		pattern: /pull(?:ing)? image|ImagePull|InvalidImageName/iu,
 	},
 	'oom-killed': {
+		label: 'OOMKilled',
 		title: 'A container was OOMKilled',
 		meaning: 'The container ran out of memory.',
 		fix: 'Raise its memory limit, or revert the change that increased its usage',
@@ -16,6 +18,7 @@ export const podCauses: CauseEntries = {
 		pattern: /OOMKilled/iu,
 	},
 	'crash-loop': {
+		label: 'crash loop',
 		title: 'A container keeps crashing',
 		meaning: 'The container exits after each start (CrashLoopBackOff).',
 		fix: 'Read its last output with kubectl logs --previous',
@@ -23,6 +26,7 @@ export const podCauses: CauseEntries = {
 		pattern: /restarting failed container|CrashLoopBackOff/iu,
 	},
 	'probe-failed': {
+		label: 'probe fails',
 		title: 'A probe is failing',
 		meaning: 'A failed readiness probe removes the pod from Services. Other probes restart the container.',
 		fix: 'Check the port, path and delay of the probe against the container logs',
@@ -30,6 +34,7 @@ export const podCauses: CauseEntries = {
 		pattern: /probe failed/iu,
 	},
 	'claim-pending': {
+		label: 'PVC pending',
 		title: 'A PersistentVolumeClaim is not bound',
 		meaning: 'Pods that mount it cannot be scheduled.',
 		fix: 'Check that its StorageClass exists and has a running provisioner',
@@ -38,6 +43,7 @@ export const podCauses: CauseEntries = {
 		pattern: /unbound immediate|ProvisioningFailed|no persistent volumes/iu,
 	},
 	unschedulable: {
+		label: 'unschedulable',
 		title: 'A pod cannot be scheduled',
 		meaning: 'The message lists why each node was rejected.',
 		fix: 'Adjust the requests, node selector, affinity or tolerations, or add nodes',
@@ -45,6 +51,7 @@ export const podCauses: CauseEntries = {
 		pattern: /nodes are available/iu,
 	},
 	'mount-failed': {
+		label: 'mount failed',
 		title: 'A volume cannot be mounted',
 		meaning: 'Its source is missing, or it is still attached to another node.',
 		fix: 'Create the missing source, or stop the pod that still uses the volume',
@@ -52,6 +59,7 @@ export const podCauses: CauseEntries = {
 		pattern: /MountVolume|mount volumes|Multi-Attach/iu,
 	},
 	'runs-as-root': {
+		label: 'runs as root',
 		title: 'The image does not satisfy runAsNonRoot',
 		meaning: 'The image runs as root or as a user without a numeric ID.',
 		fix: 'Set a nonzero runAsUser, or use a non-root image',
@@ -59,6 +67,7 @@ export const podCauses: CauseEntries = {
 		pattern: /runAsNonRoot/iu,
 	},
 	'config-missing': {
+		label: 'config error',
 		title: 'A container cannot be configured',
 		meaning: 'It usually refers to a missing Secret, ConfigMap or key.',
 		fix: 'Create what the pod events name, or correct the reference',
@@ -66,6 +75,7 @@ export const podCauses: CauseEntries = {
 		pattern: /CreateContainerConfigError|find key|(?:secret|configmap) \S+ not found/iu,
 	},
 	evicted: {
+		label: 'evicted',
 		title: 'A pod was evicted',
 		meaning: 'Its node ran short of memory or disk space, or it exceeded its own storage limit.',
 		fix: 'Set requests that match its usage, or free capacity on the node',
@@ -73,44 +83,143 @@ export const podCauses: CauseEntries = {
 		pattern: /low on resource/iu,
 	},
 	'sandbox-failed': {
+		label: 'sandbox failed',
 		title: 'The node cannot create the pod sandbox',
 		meaning: 'The network plugin or container runtime failed.',
 		fix: 'Check the CNI pods and the free IP addresses of the node',
 		rules: ['not-ready'],
 		pattern: /pod sandbox/iu,
 	},
-	'pod-rejected': {title: 'The API server rejects the pods', fix: 'Resolve the quoted error'},
-	'missing-secret': {title: 'A referenced Secret does not exist', fix: 'Create it or correct the name'},
-	'missing-configmap': {title: 'A referenced ConfigMap does not exist', fix: 'Create it or correct the name'},
-	'missing-key': {title: 'A referenced key does not exist', fix: 'Create it or correct the name'},
+	'pod-rejected': {label: 'pods rejected', title: 'The API server rejects the pods', fix: 'Resolve the quoted error'},
+	'missing-secret': {
+		label: 'Secret missing',
+		title: 'A referenced Secret does not exist',
+		fix: 'Create it or correct the name',
+	},
+	'missing-configmap': {
+		label: 'no ConfigMap',
+		title: 'A referenced ConfigMap does not exist',
+		fix: 'Create it or correct the name',
+	},
+	'missing-key': {
+		label: 'key missing',
+		title: 'A referenced key does not exist',
+		fix: 'Create it or correct the name',
+	},
 	'missing-serviceaccount': {
+		label: 'account missing',
 		title: 'A referenced ServiceAccount does not exist',
 		fix: 'Create it or correct the name',
 	},
 	'missing-persistentvolumeclaim': {
+		label: 'PVC missing',
 		title: 'A referenced PersistentVolumeClaim does not exist',
 		fix: 'Create it or correct the name',
 	},
-	'missing-priorityclass': {title: 'A referenced PriorityClass does not exist', fix: 'Create it or correct the name'},
-	'missing-runtimeclass': {title: 'A referenced RuntimeClass does not exist', fix: 'Create it or correct the name'},
-	'scheduling-gated': {title: 'A scheduling gate holds a pod', fix: 'Check the controller of the gate'},
-	'multi-attach': {title: 'A volume is attached to another node', fix: 'Stop the pod that uses it'},
-	'pod-sandbox': {title: 'The node cannot create the pod sandbox', fix: 'Check the CNI and container runtime'},
-	'container-start': {title: 'The runtime cannot start a container', fix: 'Correct its command or mounts'},
-	'init-waiting': {title: 'An init container does not finish', fix: 'Provide what it waits for'},
-	'container-failed': {title: 'A container exited with an error', fix: 'Resolve the quoted error'},
-	'job-failed': {title: 'A Job reached its deadline or backoff limit', fix: 'Fix the Job, or raise the limit'},
-	'schedule-skipped': {title: 'A CronJob skips its scheduled runs', fix: 'End the stuck Job, or fix the schedule'},
-	'startup-probe': {title: 'The startup probe fails', fix: 'Correct the probe or the application'},
-	'liveness-probe': {title: 'The liveness probe fails', fix: 'Correct the probe or the application'},
-	'readiness-probe': {title: 'The readiness probe fails', fix: 'Correct the probe or the application'},
-	'readiness-gate': {title: 'A readiness gate is not met', fix: 'Check the controller of the gate'},
-	'pod-not-ready': {title: 'A pod is not ready and reports no error', fix: 'Read its log and events'},
-	'pod-starting': {title: 'A container is not ready yet, but within its time to start', fix: 'Wait'},
-	'recent-restart': {title: 'A container crashed in the last hour and has run since', fix: 'Read its previous log'},
-	'log-errors': {title: 'A ready pod keeps logging errors or answering 5xx', fix: 'Resolve the quoted error'},
-	'occasional-log-errors': {title: 'A ready pod logged a few errors, or they have stopped', fix: 'Read its log'},
-	'node-not-ready': {title: 'The node of a pod is not ready', fix: 'Repair or drain the node'},
-	'pod-failed': {title: 'A pod failed', fix: 'Resolve the quoted reason'},
-	'pod-terminating': {title: 'A pod is stuck terminating', fix: 'Check its finalizers and node'},
+	'missing-priorityclass': {
+		label: 'no PriorityClass',
+		title: 'A referenced PriorityClass does not exist',
+		fix: 'Create it or correct the name',
+	},
+	'missing-runtimeclass': {
+		label: 'no RuntimeClass',
+		title: 'A referenced RuntimeClass does not exist',
+		fix: 'Create it or correct the name',
+	},
+	'scheduling-gated': {
+		label: 'scheduling gate',
+		title: 'A scheduling gate holds a pod',
+		fix: 'Check the controller of the gate',
+	},
+	'multi-attach': {
+		label: 'Multi-Attach',
+		title: 'A volume is attached to another node',
+		fix: 'Stop the pod that uses it',
+	},
+	'pod-sandbox': {
+		label: 'sandbox failed',
+		title: 'The node cannot create the pod sandbox',
+		fix: 'Check the CNI and container runtime',
+	},
+	'container-start': {
+		label: 'cannot start',
+		title: 'The runtime cannot start a container',
+		fix: 'Correct its command or mounts',
+	},
+	'init-waiting': {
+		label: 'init waiting',
+		title: 'An init container does not finish',
+		fix: 'Provide what it waits for',
+	},
+	'container-failed': {
+		label: 'container failed',
+		title: 'A container exited with an error',
+		fix: 'Resolve the quoted error',
+	},
+	'job-failed': {
+		label: 'Job failed',
+		title: 'A Job reached its deadline or backoff limit',
+		fix: 'Fix the Job, or raise the limit',
+	},
+	'schedule-skipped': {
+		label: 'runs skipped',
+		title: 'A CronJob skips its scheduled runs',
+		fix: 'End the stuck Job, or fix the schedule',
+	},
+	'startup-probe': {
+		label: 'startup probe',
+		title: 'The startup probe fails',
+		fix: 'Correct the probe or the application',
+	},
+	'liveness-probe': {
+		label: 'liveness probe',
+		title: 'The liveness probe fails',
+		fix: 'Correct the probe or the application',
+	},
+	'readiness-probe': {
+		label: 'readiness probe',
+		title: 'The readiness probe fails',
+		fix: 'Correct the probe or the application',
+	},
+	'readiness-gate': {
+		label: 'readiness gate',
+		title: 'A readiness gate is not met',
+		fix: 'Check the controller of the gate',
+	},
+	'pod-not-ready': {
+		label: 'not ready',
+		title: 'A pod is not ready and reports no error',
+		fix: 'Read its log and events',
+	},
+	'pod-starting': {
+		label: 'starting',
+		title: 'A container is not ready yet, but within its time to start',
+		fix: 'Wait',
+	},
+	'recent-restart': {
+		label: 'recent restart',
+		title: 'A container crashed in the last hour and has run since',
+		fix: 'Read its previous log',
+	},
+	'log-errors': {
+		label: 'errors in log',
+		title: 'A ready pod keeps logging errors or answering 5xx',
+		fix: 'Resolve the quoted error',
+	},
+	'occasional-log-errors': {
+		label: 'errors in log',
+		title: 'A ready pod logged a few errors, or they have stopped',
+		fix: 'Read its log',
+	},
+	'node-not-ready': {
+		label: 'node not ready',
+		title: 'The node of a pod is not ready',
+		fix: 'Repair or drain the node',
+	},
+	'pod-failed': {label: 'pod failed', title: 'A pod failed', fix: 'Resolve the quoted reason'},
+	'pod-terminating': {
+		label: 'pod terminating',
+		title: 'A pod is stuck terminating',
+		fix: 'Check its finalizers and node',
+	},
 };

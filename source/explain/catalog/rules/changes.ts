@@ -2,6 +2,7 @@ import type {RulePages} from '../types.ts';
 
 export const changeRules = {
 	'values-lost': {
+		label: 'values lost',
 		title: 'Values were lost',
 		severity: 'warning',
 		meaning:
@@ -27,6 +28,7 @@ export const changeRules = {
 		],
 	},
 	'values-ineffective': {
+		label: 'ignored values',
 		title: 'Values do not have the intended effect',
 		severity: 'warning',
 		meaning:
@@ -39,6 +41,7 @@ export const changeRules = {
 		sources: ['docs/guides/values.md'],
 	},
 	'objects-deleted-by-upgrade': {
+		label: 'resource deleted',
 		title: 'An upgrade deleted resources',
 		severity: 'warning',
 		meaning:
@@ -58,6 +61,7 @@ export const changeRules = {
 		sources: ['pkg/kube/client.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'image-changed-alone': {
+		label: 'image changed',
 		title: 'Only images changed',
 		severity: 'info',
 		meaning:
@@ -74,6 +78,7 @@ export const changeRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'values-changed-alone': {
+		label: 'values changed',
 		title: 'Only values changed',
 		severity: 'info',
 		meaning:
@@ -87,6 +92,7 @@ export const changeRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'chart-changed-alone': {
+		label: 'chart changed',
 		title: 'Only the chart changed',
 		severity: 'info',
 		meaning:

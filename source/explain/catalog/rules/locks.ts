@@ -2,6 +2,7 @@ import type {RulePages} from '../types.ts';
 
 export const lockRules = {
 	'operation-in-progress': {
+		label: 'locked',
 		title: 'An operation may be running',
 		severity: 'info',
 		meaning:
@@ -24,6 +25,7 @@ export const lockRules = {
 		],
 	},
 	'final-write-lost': {
+		label: 'still pending',
 		title: 'Finished, but still pending',
 		severity: 'critical',
 		meaning:
@@ -49,6 +51,7 @@ export const lockRules = {
 		],
 	},
 	'stale-upgrade-lock': {
+		label: 'stale lock',
 		title: 'Upgrade interrupted',
 		severity: 'critical',
 		meaning:
@@ -80,6 +83,7 @@ export const lockRules = {
 		],
 	},
 	'first-install-stuck': {
+		label: 'install stuck',
 		title: 'First install interrupted',
 		severity: 'critical',
 		meaning:
@@ -105,6 +109,7 @@ export const lockRules = {
 		],
 	},
 	'pending-rollback': {
+		label: 'rollback stuck',
 		title: 'Rollback stuck pending',
 		severity: 'critical',
 		meaning:
@@ -130,6 +135,7 @@ export const lockRules = {
 		],
 	},
 	'uninstall-stuck': {
+		label: 'uninstall stuck',
 		title: 'An uninstall did not finish',
 		severity: 'critical',
 		meaning:
@@ -157,6 +163,7 @@ export const lockRules = {
 		],
 	},
 	'uninstalled-kept': {
+		label: 'uninstalled',
 		title: 'Uninstalled, history kept',
 		severity: 'info',
 		meaning: 'The release was uninstalled with --keep-history. Its resources were deleted, but its records remain.',
@@ -175,6 +182,7 @@ export const lockRules = {
 		],
 	},
 	'unattended-action': {
+		label: 'check action',
 		title: 'An action ended unattended or unfinished',
 		severity: 'warning',
 		meaning:

@@ -2,6 +2,7 @@ import type {RulePages} from '../types.ts';
 
 export const operationRules = {
 	'hook-leftover': {
+		label: 'leftover hook',
 		title: 'Leftover hook resource',
 		severity: 'warning',
 		meaning:
@@ -19,6 +20,7 @@ export const operationRules = {
 		sources: ['helm/helm issue 10720', 'pkg/action/hooks.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'hook-failed': {
+		label: 'hook failed',
 		title: 'A hook failed',
 		severity: 'warning',
 		meaning: 'A hook, usually a migration or check Job, failed or timed out, and Helm stopped.',
@@ -39,6 +41,7 @@ export const operationRules = {
 		],
 	},
 	'immutable-field': {
+		label: 'immutable field',
 		title: 'Immutable field changed',
 		severity: 'warning',
 		meaning:
@@ -57,6 +60,7 @@ export const operationRules = {
 		sources: ['helm/helm issues 5006, 7082, 7725, 6378 and 11359', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'apply-conflict': {
+		label: 'field conflict',
 		title: 'Field manager conflict',
 		severity: 'warning',
 		meaning:
@@ -75,6 +79,7 @@ export const operationRules = {
 		sources: ['k3s-io/helm-controller issue 343', 'elastic/cloud-on-k8s issue 8975', 'verified on Helm 4.3.1'],
 	},
 	'cluster-blocks': {
+		label: 'rejected',
 		title: 'Blocked by the cluster',
 		severity: 'warning',
 		meaning:
@@ -98,6 +103,7 @@ export const operationRules = {
 		],
 	},
 	forbidden: {
+		label: 'RBAC denied',
 		title: 'Missing RBAC permission',
 		severity: 'warning',
 		meaning: 'The API server rejected a request because the user or service account lacks an RBAC permission.',
@@ -114,6 +120,7 @@ export const operationRules = {
 		sources: ['helm/helm issues 8165 and 12821', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'object-invalid': {
+		label: 'invalid resource',
 		title: 'Template error or invalid resource',
 		severity: 'warning',
 		meaning:
@@ -127,6 +134,7 @@ export const operationRules = {
 		sources: ['pkg/kube/client.go of Helm 3 and 4', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'name-in-use': {
+		label: 'name in use',
 		title: 'Release name in use',
 		severity: 'warning',
 		meaning:
@@ -149,6 +157,7 @@ export const operationRules = {
 		],
 	},
 	'wrong-rollback-target': {
+		label: 'bad rollback',
 		title: 'Wrong rollback target',
 		severity: 'warning',
 		meaning:
@@ -173,6 +182,7 @@ export const operationRules = {
 		],
 	},
 	'sequence-stuck': {
+		label: 'batch stuck',
 		title: 'A batch of a sequenced release is stuck',
 		severity: 'warning',
 		meaning:
@@ -188,6 +198,7 @@ export const operationRules = {
 		sources: ['HIP-0025', 'helm/helm pull request 32314'],
 	},
 	'wait-timed-out': {
+		label: 'timed out',
 		title: 'Timed out waiting for resources',
 		severity: 'warning',
 		meaning:
@@ -210,6 +221,7 @@ export const operationRules = {
 		],
 	},
 	'failed-but-serving': {
+		label: 'deploy failed',
 		title: 'Failed, older revision deployed',
 		severity: 'warning',
 		meaning:
@@ -234,6 +246,7 @@ export const operationRules = {
 		],
 	},
 	'rollback-no-effect': {
+		label: 'no-op rollback',
 		title: 'A rollback changed nothing',
 		severity: 'warning',
 		meaning:
@@ -255,6 +268,7 @@ export const operationRules = {
 		],
 	},
 	'upgrade-rolled-back': {
+		label: 'rolled back',
 		title: 'A failed upgrade was rolled back',
 		severity: 'info',
 		meaning:

@@ -2,6 +2,7 @@ import type {RulePages} from '../types.ts';
 
 export const ownershipRules = {
 	'stolen-object': {
+		label: 'other owner',
 		title: 'Resource owned by another release',
 		severity: 'critical',
 		meaning:
@@ -24,6 +25,7 @@ export const ownershipRules = {
 		sources: ['helm/helm issues 31333, 32218, 12683 and 10983', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'gitops-failed': {
+		label: 'GitOps failed',
 		title: 'A GitOps controller cannot deploy the release',
 		severity: 'warning',
 		meaning:
@@ -36,6 +38,7 @@ export const ownershipRules = {
 		sources: ['docs/guides/gitops.md'],
 	},
 	'ownership-refused': {
+		label: 'other owner',
 		title: 'Resource ownership conflict',
 		severity: 'warning',
 		meaning:
@@ -56,6 +59,7 @@ export const ownershipRules = {
 		],
 	},
 	drift: {
+		label: 'drift',
 		title: 'Live resources have drifted',
 		severity: 'warning',
 		meaning:
@@ -80,6 +84,7 @@ export const ownershipRules = {
 		],
 	},
 	'gitops-suspended': {
+		label: 'suspended',
 		title: 'Reconciliation is suspended',
 		severity: 'info',
 		meaning: 'The HelmRelease has spec.suspend set, usually for a manual fix.',
@@ -90,6 +95,7 @@ export const ownershipRules = {
 		sources: ['docs/guides/gitops.md'],
 	},
 	'gitops-managed': {
+		label: 'GitOps',
 		title: 'Managed by GitOps, without Helm records',
 		severity: 'info',
 		meaning:
@@ -102,6 +108,7 @@ export const ownershipRules = {
 		sources: ['docs/guides/gitops.md'],
 	},
 	'mixed-writers': {
+		label: 'mixed tools',
 		title: 'Mixed tools or apply methods',
 		severity: 'warning',
 		meaning:

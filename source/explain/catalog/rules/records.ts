@@ -2,6 +2,7 @@ import type {RulePages} from '../types.ts';
 
 export const recordRules = {
 	'corrupt-record': {
+		label: 'corrupt record',
 		title: 'Corrupt release record',
 		severity: 'critical',
 		meaning:
@@ -26,6 +27,7 @@ export const recordRules = {
 		],
 	},
 	'removed-api': {
+		label: 'removed API',
 		title: 'Manifest uses a removed API',
 		severity: 'critical',
 		meaning:
@@ -53,6 +55,7 @@ export const recordRules = {
 		],
 	},
 	'no-deployed-release': {
+		label: 'none deployed',
 		title: 'No deployed release',
 		severity: 'critical',
 		meaning:
@@ -78,6 +81,7 @@ export const recordRules = {
 		],
 	},
 	'ledger-mismatch': {
+		label: 'record mismatch',
 		title: 'Inconsistent release records',
 		severity: 'warning',
 		meaning:
@@ -100,6 +104,7 @@ export const recordRules = {
 		],
 	},
 	'record-too-large': {
+		label: 'record too large',
 		title: 'Release record too large',
 		severity: 'warning',
 		meaning:
@@ -118,6 +123,7 @@ export const recordRules = {
 		sources: ['helm/helm issues 6711, 7126 and 9788', 'werf/werf issue 6275', 'verified on Helm 3.22.0 and 4.3.1'],
 	},
 	'history-hole': {
+		label: 'history gap',
 		title: 'Missing, copied or moved records',
 		severity: 'warning',
 		meaning:
@@ -142,6 +148,7 @@ export const recordRules = {
 		],
 	},
 	'huge-ledger': {
+		label: 'large history',
 		title: 'Release history too large',
 		severity: 'warning',
 		meaning:

@@ -2,6 +2,7 @@ import type {RulePages} from '../types.ts';
 
 export const resourceRules = {
 	'dependency-failed': {
+		label: 'dependency',
 		title: 'A dependency is down or has changed',
 		severity: 'critical',
 		meaning: 'The application cannot use a Service that it depends on. The Service may belong to another release.',
@@ -14,6 +15,7 @@ export const resourceRules = {
 		sources: ['docs/guides/triage.md'],
 	},
 	'traffic-blocked': {
+		label: 'traffic blocked',
 		title: 'Traffic does not reach the pods',
 		severity: 'critical',
 		meaning:
@@ -28,6 +30,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'storage-unavailable': {
+		label: 'PVC unusable',
 		title: 'A PersistentVolumeClaim is not usable',
 		severity: 'critical',
 		meaning: 'A claim is Pending, Lost, being deleted or cannot be resized.',
@@ -38,6 +41,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'rollout-stalled': {
+		label: 'rollout stuck',
 		title: 'A rollout does not reach the pods',
 		severity: 'warning',
 		meaning:
@@ -50,6 +54,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'secret-regenerated': {
+		label: 'Secret changed',
 		title: 'The chart regenerated a Secret',
 		severity: 'warning',
 		meaning: 'A template generates a random value each time it is rendered, so an upgrade replaced a credential.',
@@ -61,6 +66,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'crd-outdated': {
+		label: 'outdated CRD',
 		title: 'A CRD is older than the chart',
 		severity: 'warning',
 		meaning: 'Helm installs the crds/ directory once and never upgrades it.',
@@ -71,6 +77,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'duplicate-env': {
+		label: 'duplicate env',
 		title: 'An environment variable is listed twice',
 		severity: 'warning',
 		meaning: 'Kubernetes accepts duplicate env names, but merges the list by name.',
@@ -81,6 +88,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'stale-config': {
+		label: 'stale config',
 		title: 'Configuration changed without a restart',
 		severity: 'warning',
 		meaning: 'A revision changed a ConfigMap or Secret but not the pod template, so no pod was replaced.',
@@ -91,6 +99,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'resource-misconfigured': {
+		label: 'misconfigured',
 		title: 'A value, policy or schedule does not work as intended',
 		severity: 'warning',
 		meaning:
@@ -105,6 +114,7 @@ export const resourceRules = {
 		sources: ['verified on Helm 3.22.0 and 4.3.1 with Kubernetes 1.37.2'],
 	},
 	'not-ready': {
+		label: 'not ready',
 		title: 'Deployed, but not ready',
 		severity: 'warning',
 		meaning:
@@ -123,6 +133,7 @@ export const resourceRules = {
 		],
 	},
 	'log-errors': {
+		label: 'errors in log',
 		title: 'Ready pods log errors',
 		severity: 'warning',
 		meaning: 'The pods pass their probes, but keep logging errors or 5xx responses.',

@@ -4,7 +4,7 @@ import {parseTimestamp} from '../../../shared/time.ts';
 import {isListed} from '../../../triage/render/view.ts';
 import type {LogFacts, Triage} from '../../../triage/types.ts';
 import {getTriagedState} from '../../../triage/verdict.ts';
-import {glyphsByState} from '../../state/diagnosis.ts';
+import {glyphsByListedState} from '../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
@@ -85,7 +85,7 @@ function labelProblem({observed, lock, findings, workloads}: Triage): string {
 /** The Triage tab says more, but the other tabs would not show that the release is failing. */
 function selectVerdict({triage, history}: LoadedRelease): TonedText | null {
 	const state = decideOpenReleaseState(triage.observed, getTriagedState(triage, history));
-	const glyph = glyphsByState[state];
+	const glyph = glyphsByListedState[state];
 	if (glyph === null || state === 'gone') {
 		return null;
 	}

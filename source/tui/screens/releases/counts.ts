@@ -1,5 +1,5 @@
 /** Combines the rows of the list with their diagnoses, and counts them by category. */
-import {decideReleaseState, type ReleaseState} from '../../../health/release-state.ts';
+import {decideReleaseState, type ListedState} from '../../../health/release-state.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import type {LockClock} from '../../../release/history/timeout.ts';
 import type {Result} from '../../../shared/result.ts';
@@ -20,7 +20,7 @@ export const evaluateRow = (state: ReleasesState, row: RowWithHealth, clock: Loc
 	return status.kind === 'ready' && isListOffline(state) ? {...status, what: ''} : status;
 };
 
-type UntriagedRow = {readonly name: string; readonly kind: ReleaseState; readonly width: number};
+type UntriagedRow = {readonly name: string; readonly kind: ListedState; readonly width: number};
 
 /**
  * Caches categories, because typing a filter recounts thousands of rows. Only deployed releases are cached: a pending
@@ -43,7 +43,7 @@ function describeUntriagedRow(row: RowWithHealth, clock: LockClock): UntriagedRo
 
 export type ReleaseListCounts = {
 	readonly timeBucket: number;
-	readonly kinds: Readonly<Partial<Record<ReleaseState, number>>>;
+	readonly kinds: Readonly<Partial<Record<ListedState, number>>>;
 	readonly widest: number;
 };
 
@@ -58,7 +58,7 @@ export function countReleases(state: ReleasesState, clock: LockClock): ReleaseLi
 		return cached;
 	}
 
-	const kinds: Partial<Record<ReleaseState, number>> = {};
+	const kinds: Partial<Record<ListedState, number>> = {};
 	let widest = 0;
 	for (const row of rows) {
 		const untriaged = deployedRows.get(row) ?? describeUntriagedRow(row, clock);

@@ -1,4 +1,4 @@
-import {decideReleaseState, getRowVerdict, isHelm2, type ReleaseState} from '../../../health/release-state.ts';
+import {decideReleaseState, getRowVerdict, isHelm2, type ListedState} from '../../../health/release-state.ts';
 import {isUnhealthy} from '../../../health/releases/evaluate.ts';
 import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {
@@ -11,11 +11,11 @@ import {getReleaseUrgency} from '../../../release/history/summaries.ts';
 import {exceedsStaleThreshold, getStaleThresholdSeconds, type LockClock} from '../../../release/history/timeout.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
 import {formatDuration, parseTimestamp} from '../../../shared/time.ts';
-import {glyphsByState, type Diagnosis} from '../../state/diagnosis.ts';
+import {glyphsByListedState, type Diagnosis} from '../../state/diagnosis.ts';
 import type {Glyph} from '../../state/model.ts';
 
 export type ReleaseRowStatus = {
-	readonly kind: ReleaseState;
+	readonly kind: ListedState;
 	/** Null if nothing is known to be wrong, but no workload was seen to be ready. */
 	readonly glyph: Glyph | null;
 	readonly status: string;
@@ -122,7 +122,7 @@ function describeRecords(row: ReleaseSummary, clock: LockClock): RowText {
 	}
 }
 
-function describeUntriagedRow(row: RowWithHealth, clock: LockClock, state: ReleaseState): RowText {
+function describeUntriagedRow(row: RowWithHealth, clock: LockClock, state: ListedState): RowText {
 	const flux = describeFluxStatus(row);
 	const stored = describeRecords(row, clock);
 	const urgency = isHelm2(row) ? null : getReleaseUrgency(row, clock);
@@ -130,7 +130,7 @@ function describeUntriagedRow(row: RowWithHealth, clock: LockClock, state: Relea
 	const records = isFluxFirst ? {...stored, status: row.status ?? 'no record', what: flux} : stored;
 	const {status, problem} = row.health;
 	if (urgency === 'fine') {
-		return {...records, glyph: glyphsByState[state], what: problem ?? records.what};
+		return {...records, glyph: glyphsByListedState[state], what: problem ?? records.what};
 	}
 
 	if (!isUnhealthy(row.health)) {
@@ -156,7 +156,7 @@ export function describeReleaseRow(
 	}
 
 	const {state, problem} = diagnosis;
-	const glyph = listed.glyph === 'unreadable' ? listed.glyph : glyphsByState[state];
+	const glyph = listed.glyph === 'unreadable' ? listed.glyph : glyphsByListedState[state];
 	if (state === 'needs' || state === 'findings') {
 		return {...listed, glyph, what: untriaged === 'needs' ? what : problem};
 	}
