@@ -8,11 +8,13 @@ import {findContainerPort, getProtocol, getTargetPort} from './ports.ts';
 
 type Direction = 'Ingress' | 'Egress';
 
+const isOnHostNetwork = (pod: ApiObject): boolean => textAt(pod, 'spec.hostNetwork') === 'true';
+
 /** Whether a policy restricts the traffic of a pod in one direction. */
 export const isolates = (policy: ApiObject, pod: ApiObject, direction: Direction): boolean =>
 	getStringList(objectAt(policy, 'spec'), 'policyTypes').includes(direction) &&
 	getNamespace(policy) === getNamespace(pod) &&
-	textAt(pod, 'spec.hostNetwork') !== 'true' &&
+	!isOnHostNetwork(pod) &&
 	appliesTo(policy, pod);
 
 /** Whether a rule covers the port of `server` that a port of its Service sends to. */
@@ -43,7 +45,8 @@ export type Connection = {
 };
 
 function mayMatchPeer(peer: ApiObject, policy: ApiObject, pod: ApiObject, connection: Connection): boolean {
-	if ('ipBlock' in peer) {
+	// Most network plugins treat a pod on the host's network as its node.
+	if ('ipBlock' in peer || isOnHostNetwork(pod)) {
 		return true;
 	}
 
@@ -76,13 +79,19 @@ export const listDenyingPolicies = (policies: readonly ApiObject[], connection: 
 	...new Set([...listDenying(policies, connection, 'Ingress'), ...listDenying(policies, connection, 'Egress')]),
 ];
 
-/** Lists the policies that restrict the egress of a pod, if no rule allows UDP port 53. */
+/** A policy sees the port of the DNS server's pod. OpenShift, Gardener and others do not use 53 there. */
+const dnsPorts = [53, 1053, 5353, 8053];
+
+/** Lists the policies that restrict the egress of a pod, if no rule allows DNS over UDP. */
 export function listPoliciesDenyingDns(policies: readonly ApiObject[], pod: ApiObject): readonly ApiObject[] {
-	const dns = {port: 53, protocol: 'UDP'};
-	const server = {spec: {containers: [{ports: [{name: 'dns', containerPort: 53, protocol: 'UDP'}]}]}};
+	const coversDns = (rule: ApiObject, port: number): boolean => {
+		const server = {spec: {containers: [{ports: [{name: 'dns', containerPort: port, protocol: 'UDP'}]}]}};
+		return coversPort(rule, server, {port, protocol: 'UDP'});
+	};
+
 	const isolating = policies.filter(policy => isolates(policy, pod, 'Egress'));
 	const isAllowed = isolating
 		.flatMap(policy => listAt(policy, 'spec.egress'))
-		.some(rule => coversPort(rule, server, dns));
+		.some(rule => dnsPorts.some(port => coversDns(rule, port)));
 	return isAllowed ? [] : isolating;
 }

@@ -350,7 +350,7 @@ export type ReleaseEvidence = {
 	/** Oldest first. */
 	readonly timeline: readonly TimelineEvent[];
 	readonly settings: readonly Setting[];
-	/** What could not be read about the surroundings of the release. */
+	/** What could not be read about the surroundings of the release, and what the cluster does not record. */
 	readonly missing: readonly ReadFailure[];
 };
 

@@ -43,7 +43,7 @@ function trimCommon(before: string, after: string): readonly string[] {
 	);
 }
 
-export function formatEdit({before, after, line}: SuspectChange['edit']): string {
+function formatEdit({before, after, line}: SuspectChange['edit']): string {
 	const place = line === null ? '' : `line ${line}`;
 	const [oldText, newText] = [before, after].map(side => (side === '' ? '""' : side?.replaceAll(/\s*\n\s*/gu, ' ')));
 	if (oldText === newText) {
@@ -61,6 +61,9 @@ export function formatEdit({before, after, line}: SuspectChange['edit']): string
 	const isLong = Math.max(oldText.length, newText.length) > maxInlineValueLength;
 	return (place && `${place}: `) + (isLong ? trimCommon(oldText, newText) : [oldText, newText]).join(' → ');
 }
+
+export const formatChangedLine = ({edit, tiedLines}: RankedChange): string =>
+	formatEdit(edit) + (tiedLines > 1 ? `, one of ${tiedLines} changed lines` : '');
 
 /** The path of a variable already has its name. */
 const withoutName = (value: JsonValue): JsonValue =>
@@ -186,7 +189,7 @@ export function describeRevisionChanges(
 		};
 
 		const {revision, release} = revisions.findLast(candidate => hasChange(candidate)) ?? revisions[0]!;
-		const {redacted, edit, tiedLines, confidence, reason} = field;
+		const {redacted, edit, confidence, reason} = field;
 		const source = sources[index] ?? null;
 		const isSecret = !isJsonEqual(redacted.before, field.before) || !isJsonEqual(redacted.after, field.after);
 		const displayed = source === null || isSecret || source.change !== 'changed' ? redacted : redactValue(source);
@@ -201,7 +204,7 @@ export function describeRevisionChanges(
 					: ` (chart ${baseline.release.chart.version} → ${release.chart.version})`;
 		const time = revision.record.object.createdAt;
 		const transition = isLine
-			? formatEdit(edit) + (tiedLines > 1 ? `, one of ${tiedLines} changed lines` : '')
+			? formatChangedLine(field)
 			: field.path.length === 0 && subject !== valuePath
 				? field.change + (field.change === 'added' && !isStoredIn(release, resource) ? ' as a hook' : '')
 				: formatTransition(displayed.before, displayed.after);

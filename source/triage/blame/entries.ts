@@ -8,7 +8,13 @@ import {listRecentRevisions} from '../revisions.ts';
 import type {EditEntry, RevisionEntry, Rollout, TimelineEntry, Write} from '../timeline-entry.ts';
 import type {Change, Facts, ResourceReference} from '../types.ts';
 import {listAllChanges, listBreakingChanges} from './breaking-changes.ts';
-import {describeRevisionChanges, formatChangeAge, formatEdit, formatField, formatTransition} from './describe.ts';
+import {
+	describeRevisionChanges,
+	formatChangeAge,
+	formatChangedLine,
+	formatField,
+	formatTransition,
+} from './describe.ts';
 import type {RankedChange} from './rank.ts';
 import {rankByRisk} from './risk.ts';
 
@@ -46,18 +52,18 @@ export const listEntryFields = ({facts, edits}: EditEntry): readonly SuspectChan
 	return latest === undefined ? [] : edits.flatMap(edit => listEditedFields(facts, edit, latest.release));
 };
 
+/** A guess at who removed a field is no field manager. */
+function getAuthorship({time, author, edits: [edit]}: EditEntry): Authorship {
+	return {time, author, manager: edit?.blame?.isGuess ? null : (edit?.blame?.manager ?? null)};
+}
+
 export function describeEditedField(entry: EditEntry, field: RankedChange): Change {
 	const {suspect, path, redacted, edit, confidence, reason} = field;
 	const isLine = edit.line !== null && suspect.resource.kind !== 'Secret';
-	const change = isLine ? formatEdit(edit) : formatTransition(redacted.before, redacted.after);
+	const change = isLine ? formatChangedLine(field) : formatTransition(redacted.before, redacted.after);
 	const parts = {subject: formatField(suspect.resource, path), transition: path.length === 0 ? 'deleted' : change};
 	return {
-		...createChange(
-			entry.facts,
-			{...entry, manager: entry.edits[0]!.blame?.manager ?? null},
-			suspect.resource,
-			parts,
-		),
+		...createChange(entry.facts, getAuthorship(entry), suspect.resource, parts),
 		...(entry.release && {release: entry.release}),
 		path: formatFieldPath(path),
 		before: formatValue(redacted.before),
@@ -68,11 +74,10 @@ export function describeEditedField(entry: EditEntry, field: RankedChange): Chan
 }
 
 function describeEdits(entry: EditEntry): readonly Change[] {
-	const authorship = {...entry, manager: entry.edits[0]!.blame?.manager ?? null};
 	const restarts = entry.edits
 		.filter(edit => isRestart(edit))
 		.map(({resource}) =>
-			createChange(entry.facts, authorship, resource, {
+			createChange(entry.facts, getAuthorship(entry), resource, {
 				subject: formatResource(resource),
 				transition: 'restarted',
 			}),

@@ -16,7 +16,7 @@ import {toReadFailure, type ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {formatSavedValidity, readValidity} from '../../shared/certificates.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
-import {toStoredObjects} from '../resources/graphs.ts';
+import {buildListKey, toStoredObjects} from '../resources/graphs.ts';
 import type {Surroundings} from '../resources/types.ts';
 
 const maxListedItems = 500;
@@ -51,7 +51,12 @@ const outsideLists: readonly OutsideList[] = [
 	},
 ];
 
-type Read = {readonly objects: readonly ApiObject[]; readonly errors: readonly ReadFailure[]};
+type Read = {
+	readonly objects: readonly ApiObject[];
+	readonly errors: readonly ReadFailure[];
+	/** Set for a list that is complete. */
+	readonly listKey?: string;
+};
 
 async function list(cluster: Cluster, outside: OutsideList, namespace: string, signal: AbortSignal): Promise<Read> {
 	const {apiVersion, kind, resource, isClusterScoped, isShared} = outside;
@@ -63,6 +68,7 @@ async function list(cluster: Cluster, outside: OutsideList, namespace: string, s
 		return {
 			objects: result.value.filter(item => isApiObject(item)),
 			errors: isCut ? [{what: `${subject}: only the first ${maxListedItems} were read`, verb: null}] : [],
+			...(!isCut && {listKey: buildListKey(kind, query.namespace)}),
 		};
 	}
 
@@ -83,13 +89,19 @@ function withoutValues(secret: ApiObject): ApiObject {
 	return {apiVersion: 'v1', kind: 'Secret', metadata, stringData: Object.fromEntries(entries)};
 }
 
-/** A resource that cannot be read is reported by the checks that need it. */
+/** Only webhooks need the Namespace, and their check reports if it cannot be read. */
 async function get(cluster: Cluster, targets: readonly ObjectName[], signal: AbortSignal): Promise<Read> {
 	const results = await cluster.read(targets, signal);
 	const objects = results
 		.map(result => (result.ok && result.value.found === 'here' ? result.value.value : null))
 		.filter(value => isApiObject(value));
-	return {objects: objects.map(item => (item['kind'] === 'Secret' ? withoutValues(item) : item)), errors: []};
+	const errors = ['Secret', 'ConfigMap'].flatMap(kind => {
+		const failed = results.find((result, index) => !result.ok && targets[index]!.kind === kind);
+		return failed?.ok === false
+			? toReadFailure(`${kind} resources outside the release`, `get ${kind.toLowerCase()}s`, failed.problem)
+			: [];
+	});
+	return {objects: objects.map(item => (item['kind'] === 'Secret' ? withoutValues(item) : item)), errors};
 }
 
 async function readActions(session: CachedSession, {release}: History): Promise<Surroundings['actions']> {
@@ -137,6 +149,7 @@ export async function readSurroundings(
 	return {
 		actions,
 		objects: reads.flatMap(({objects}) => objects),
+		lists: reads.flatMap(({listKey}) => listKey ?? []),
 		readErrors: [...reads.flatMap(({errors}) => errors), ...(targets.size > maxReferences ? [skipped] : [])],
 	};
 }

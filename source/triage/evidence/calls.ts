@@ -10,7 +10,7 @@ import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {toReference} from '../causes/cause.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
-import {getLiveGraph} from '../resources/graphs.ts';
+import {buildListKey, getLiveGraph} from '../resources/graphs.ts';
 import type {Facts, ResourceReference, Workload} from '../types.ts';
 import {perFacts} from './per-facts.ts';
 import {findSymptomOf} from './symptoms.ts';
@@ -23,7 +23,9 @@ export const getWideGraph = perFacts((facts): ResourceGraph => {
 	const isOutsideSecret = (object: ApiObject): boolean => object['kind'] === 'Secret' && !('type' in object);
 	return buildGraph([...live.objects.filter(object => !isOutsideSecret(object)), ...outside, ...live.objects], {
 		isAbsent: name => live.find(name) === null,
-		isListed: live.isListed,
+		isListed: (kind, namespace) =>
+			live.isListed(kind, namespace) ||
+			(facts.surroundings?.lists.includes(buildListKey(kind, namespace)) ?? false),
 	});
 });
 

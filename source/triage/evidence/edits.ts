@@ -14,8 +14,14 @@ import type {Facts} from '../types.ts';
 import {flattenChange, splitIntoLines, type SuspectChange} from './field-changes.ts';
 import type {ManualEdit} from '../timeline-entry.ts';
 
-export const nameWriter = (owner: Pick<FieldOwner, 'manager' | 'operation' | 'subresource'> | null): string =>
-	owner === null ? 'Outside Helm' : (describeFieldManager(owner) ?? owner.manager ?? 'Outside Helm');
+export function nameWriter(owner: Omit<FieldOwner, 'time' | 'label'> | null): string {
+	const name = owner && (describeFieldManager(owner) ?? owner.manager);
+	if (name === null) {
+		return 'Outside Helm';
+	}
+
+	return owner?.isGuess ? `perhaps ${name}` : name;
+}
 
 /** What controllers and kubectl note on a resource for their own use. */
 const isBookkeeping = ({path, blame}: Omit<ManualEdit, 'resource'>): boolean =>
@@ -41,10 +47,11 @@ function listResourceEdits(resource: ObjectDrift): ReadonlyArray<Omit<ManualEdit
 export function listManualEdits(facts: Facts): readonly ManualEdit[] {
 	// After a failed operation, a difference may only mean that Helm did not get to the resource.
 	const isApplied = getLastRevision(facts.history)?.status === 'deployed';
+	const isByPerson = (blame: FieldOwner | null): boolean => isPersonManager(blame?.manager) && !blame?.isGuess;
 	return listLiveResources(facts)
 		.filter(resource => !wasDeletedByPlan(facts, resource))
 		.flatMap(resource => listResourceEdits(resource).map(edit => ({...edit, resource})))
-		.filter(({blame}) => (isApplied || isPersonManager(blame?.manager)) && blame?.manager !== helmManager);
+		.filter(({blame}) => (isApplied || isByPerson(blame)) && blame?.manager !== helmManager);
 }
 
 export const isRestart = ({path, after}: FieldChange): boolean =>

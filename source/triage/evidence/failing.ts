@@ -109,24 +109,26 @@ const listOtherResources = (facts: Facts): readonly Failure[] =>
 
 const maxEventAgeMs = 15 * 60_000;
 
-/** The events of a workload include those of its pods, which say nothing new once the pods work. */
+const isWorking = (facts: Facts, resource: ResourceReference): boolean =>
+	findWorkload(facts, resource) !== undefined && findSymptomOf(facts, resource) === undefined;
+
 const listWarnings = (facts: Facts): readonly Failure[] =>
-	listLiveResources(facts)
-		.filter(resource => findSymptomOf(facts, resource) !== undefined || findWorkload(facts, resource) === undefined)
-		.flatMap(resource =>
-			(resource.health?.events ?? [])
-				.filter(({reason, time}) => {
-					const at = parseTimestamp(time);
-					const isPast =
-						(facts.now ?? 0) - (at ?? Infinity) > maxEventAgeMs || endedBeforeLatestRevision(facts, at);
-					return reason !== 'BackOff' && (!isPast || resource.health!.status !== 'ready');
-				})
-				.map(({reason, message, count}): Failure => ({
-					type: 'event',
-					path: [toReference(resource)],
-					status: `${reason}: ${message}${count > 1 ? ` (${count} times)` : ''}`,
-				})),
-		);
+	listLiveResources(facts).flatMap(resource =>
+		(resource.health?.events ?? [])
+			// The events of a workload include those of its pods, which say nothing new once the pods work.
+			.filter(({object}) => object === resource.address || !isWorking(facts, resource))
+			.filter(({reason, time}) => {
+				const at = parseTimestamp(time);
+				const isPast =
+					(facts.now ?? 0) - (at ?? Infinity) > maxEventAgeMs || endedBeforeLatestRevision(facts, at);
+				return reason !== 'BackOff' && (!isPast || resource.health!.status !== 'ready');
+			})
+			.map(({reason, message, count}): Failure => ({
+				type: 'event',
+				path: [toReference(resource)],
+				status: `${reason}: ${message}${count > 1 ? ` (${count} times)` : ''}`,
+			})),
+	);
 
 /** A younger pod that nothing complains about is only starting. */
 const minUnreadyMs = 30_000;
@@ -154,10 +156,12 @@ export const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
 	return [...Map.groupBy(others, pod => JSON.stringify(getPodOwner(pod))).values()].flatMap(pods => describe(pods));
 });
 
-export const listFailures = (facts: Facts): readonly Failure[] => [
-	...listUnservedCalls(facts),
-	...listWorkloadFailures(facts),
-	...listOtherResources(facts),
-	...listWarnings(facts),
-	...listFailingNeighbors(facts),
-];
+/** A status is redacted here, because the final filter cannot recognize a secret that a row has cut in two. */
+export const listFailures = (facts: Facts): readonly Failure[] =>
+	[
+		...listUnservedCalls(facts),
+		...listWorkloadFailures(facts),
+		...listOtherResources(facts),
+		...listWarnings(facts),
+		...listFailingNeighbors(facts),
+	].map(failure => ({...failure, status: facts.redactor.text(failure.status)}));

@@ -30,15 +30,18 @@ export const getStartTime = ({pods}: Workload, {source}: ContainerLog): number |
 /** Old pods serve until Helm has finished, and then take a moment to stop. */
 const shutdownMs = 3000;
 
-/** Whether something last happened before the latest revision was deployed. */
-export function endedBeforeLatestRevision({history}: Facts, time: number | null): boolean {
+/**
+ * Whether something last happened before the latest revision was deployed. `began` is when its source, such as a
+ * container, came to be. What that revision itself started is never from before it.
+ */
+export function endedBeforeLatestRevision({history}: Facts, time: number | null, began: number | null = null): boolean {
 	const last = getLastRevision(history);
 	const created = parseTimestamp(last?.created ?? null);
 	if (last?.status !== 'deployed' || last.revision === 1 || created === null || time === null) {
 		return false;
 	}
 
-	return time <= created + (last.took ?? 0) * 1000 + shutdownMs;
+	return (began ?? 0) < created && time <= created + (last.took ?? 0) * 1000 + shutdownMs;
 }
 
 export type OngoingErrors = ErrorTrend & {readonly log: ContainerLog};
@@ -50,7 +53,7 @@ export const listOngoingErrors = (facts: Facts, workload: Workload): readonly On
 		.flatMap(log => {
 			const window = {now: facts.now, startedAt: getStartTime(workload, log)};
 			const trend = findErrorTrend(getLogEntries(facts, log), window);
-			return trend?.isSustained && !endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time)
-				? [{...trend, log}]
-				: [];
+			const lastTime = trend?.errors.at(-1)!.time ?? null;
+			const isPast = endedBeforeLatestRevision(facts, lastTime, window.startedAt);
+			return trend?.isSustained && !isPast ? [{...trend, log}] : [];
 		});

@@ -12,7 +12,7 @@ import {toReference} from '../causes/cause.ts';
 import {getWorkloads} from '../facts/workloads.ts';
 import type {Facts, Workload, LogGroup} from '../types.ts';
 import {getFailurePaths} from './failing.ts';
-import {endedBeforeLatestRevision, getLogEntries} from './log-entries.ts';
+import {endedBeforeLatestRevision, getLogEntries, getStartTime} from './log-entries.ts';
 import {findSymptomOf} from './symptoms.ts';
 
 const weights = {
@@ -55,6 +55,7 @@ type ContainerEntries = {
 	/** The entry that says most about the state of a container that is not ready. */
 	readonly decisive: LogEntry | undefined;
 	readonly hasExited: boolean;
+	readonly startedAt: number | null;
 	readonly supporting: readonly LogEntry[];
 };
 
@@ -78,6 +79,7 @@ function readContainer(facts: Facts, workload: Workload, logs: readonly Containe
 		earlier: read(true),
 		decisive,
 		hasExited: failure?.source.previous === true || container?.startedAt === null,
+		startedAt: getStartTime(workload, logs.find(({purpose}) => purpose !== 'baseline') ?? logs[0]!),
 		supporting: decisive === undefined ? [] : rankSupportingEntries(entries, decisive).slice(0, 3),
 	};
 }
@@ -100,14 +102,14 @@ function getNovelty(facts: Facts, first: LogEntry, {current, earlier}: Container
 }
 
 function getStatus(facts: Facts, group: readonly LogEntry[], container: ContainerEntries): LogGroup['status'] {
-	const {decisive, hasExited} = container;
+	const {decisive, hasExited, startedAt} = container;
 	const [first, last] = [group[0]!, group.at(-1)!];
 	if (decisive !== undefined) {
 		const status = hasExited ? 'last-before-exit' : 'latest';
 		return getTemplate(decisive) === getTemplate(first) ? status : 'current';
 	}
 
-	if (hasGoneSilent(facts, group) || (isError(last) && endedBeforeLatestRevision(facts, last.time))) {
+	if (hasGoneSilent(facts, group) || (isError(last) && endedBeforeLatestRevision(facts, last.time, startedAt))) {
 		const isWork = !isError(last) && getLevel(last) !== 'warning';
 		const duration = (last.time ?? 0) - (first.time ?? 0);
 		return isWork && group.length >= 2 * minRecurringCount && duration >= minEarlierLogMs ? 'stopped' : 'past';
@@ -128,13 +130,17 @@ function groupContainer(facts: Facts, workload: Workload, logs: readonly Contain
 	const container = readContainer(facts, workload, logs);
 	const path = getFailurePaths(facts).get(workload);
 	const depth = path === undefined ? 0 : weights.inFailingWorkload + weights.perCall * Math.min(path.length - 1, 4);
+	const trend = findSymptomOf(facts, workload)?.errors;
+	const isLastError = (entry: LogEntry): boolean =>
+		[trend?.cause, trend?.errors.at(-1)].some(error => error && getTemplate(error) === getTemplate(entry));
 	return Array.from(Map.groupBy(container.current, getTemplate).values(), group => {
 		const status = getStatus(facts, group, container);
 		const entry = status === 'last-before-exit' ? container.decisive! : group.at(-1)!;
 		const level = getLevel(entry);
 		const isSupporting = group.some(item => container.supporting.includes(item));
-		// What a failing workload keeps logging matters, however long it has done so.
-		const statusWeight = status === 'old' && path !== undefined ? 0 : weights.status[status];
+		// What a failing workload keeps logging matters, however long it has done so, and also once its clients give up.
+		const isOfFailure = status === 'old' ? path !== undefined : status === 'past' && isLastError(entry);
+		const statusWeight = isOfFailure ? 0 : weights.status[status];
 		const score =
 			Math.max(weights.level[level] + scoreRequest(entry, status), Number(isSupporting) * weights.supportsExit) +
 			statusWeight +

@@ -26,7 +26,7 @@ export function listWrites(object: ApiObject): readonly Write[] {
 	});
 	return writes.length > 0 || created === null
 		? writes
-		: [{time: created, resource, manager: null, author: 'Outside Helm', isCreation: true, paths: []}];
+		: [{time: created, resource, manager: null, author: 'Outside the release', isCreation: true, paths: []}];
 }
 
 const maxRolloutsPerWorkload = 2;
@@ -45,7 +45,7 @@ const getVersionNumber = (version: ApiObject): number =>
 
 /**
  * Compares the latest ReplicaSets or ControllerRevisions of each workload. A version that was reused keeps its creation
- * time, so it cannot be dated and is left out.
+ * time, so it cannot be dated and is left out. It also leaves a gap in the numbers, across which nothing is compared.
  */
 export function listRollouts(
 	facts: Facts,
@@ -62,6 +62,10 @@ export function listRollouts(
 			const [previous, owner] = [sorted[index + 1], findOwner(version)?.to];
 			const time = timeAt(version, 'metadata.creationTimestamp') ?? 0;
 			if (owner === undefined || time <= (timeAt(previous, 'metadata.creationTimestamp') ?? Infinity)) {
+				return [];
+			}
+
+			if (getVersionNumber(version) !== getVersionNumber(previous!) + 1) {
 				return [];
 			}
 

@@ -58,10 +58,10 @@ export function estimateFailureStart({live, phase, restarts, created, survivedMs
 /** The kubelet restarts a container at once, then after 10 seconds, and doubles that each time. */
 function estimateLatestFirstCrash({containers, container, restarts}: EvaluatedPod): number | null {
 	const lastCrash = containers.find(({name}) => name === container)?.lastRun?.finishedAt ?? null;
-	const waits = Array.from({length: Math.max(0, Math.min(restarts, 100) - 2)}, (_, index) =>
-		Math.min(10_000 * 2 ** index, maxRestartBackoffMs),
-	);
-	return lastCrash === null ? null : waits.reduce((time, wait) => time - wait, lastCrash);
+	const waits = Math.max(0, restarts - 2);
+	const doublings = Math.min(waits, 5);
+	const waitedMs = 10_000 * (2 ** doublings - 1) + (waits - doublings) * maxRestartBackoffMs;
+	return lastCrash === null ? null : lastCrash - waitedMs;
 }
 
 function findPodOnset(pod: EvaluatedPod, isBatch: boolean): Onset | null {

@@ -1,9 +1,11 @@
 /** One list of what changed, whatever made the change. */
+import {listBindings} from '../../graph/permissions.ts';
 import {getName, getTransitionTime, timeAt} from '../../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {toReference} from '../causes/cause.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
 import {isInManifest, listReleaseResources} from '../resources/lookup.ts';
 import {listRecentRevisions} from '../revisions.ts';
@@ -56,16 +58,19 @@ function isInKnownRelease(facts: Facts, resource: ResourceReference): boolean {
 	);
 }
 
-/** Whatever applies to the release's pods or is read by them, and whatever a failing workload calls. */
+/** Whatever applies to the release's pods or is read by them, and whatever a failing workload calls or is bound to. */
 function listOutsideObjects(facts: Facts): readonly ApiObject[] {
 	const graph = getWideGraph(facts);
 	const calls = listSymptoms(facts).flatMap(({workload}) => listCalls(facts, workload));
 	const configs = listReleaseResources(facts)
 		.flatMap(({live}) => graph.edgesFrom(live, 'config', 'tls-secret'))
 		.flatMap(({targets}) => targets);
+	const bindings = listSymptoms(facts).flatMap(({workload}) => listBindings(graph, workload.live));
 	const objects = new Set([
 		...listOutsideActors(facts),
 		...configs,
+		...bindings,
+		...bindings.flatMap(binding => graph.edgesFrom(binding, 'role')).flatMap(({targets}) => targets),
 		...calls.map(({service}) => service),
 		...listActingOn(
 			facts,
@@ -123,12 +128,15 @@ function listReplacedPods(facts: Facts, changes: readonly TimelineEntry[]): read
 			...listCalls(facts, workload).flatMap(call => call.pods ?? []),
 		]);
 	const getCreated = (pod: ApiObject): number => timeAt(pod, 'metadata.creationTimestamp') ?? 0;
+	// The metadata of a pod does not name a custom workload that owns it through a ReplicaSet.
+	const getOwner = (pod: ApiObject): ResourceReference =>
+		toReference(getWorkloads(facts).find(workload => workload.pods?.includes(pod)) ?? getPodOwner(pod));
 	const byOwner = Map.groupBy(
 		pods.toSorted((a, b) => getCreated(b) - getCreated(a)),
-		pod => JSON.stringify(getPodOwner(pod)),
+		pod => JSON.stringify(getOwner(pod)),
 	);
 	return [...byOwner.values()].flatMap(([pod, ...older]) => {
-		const [time, resource] = [getCreated(pod!), getPodOwner(pod!)];
+		const [time, resource] = [getCreated(pod!), getOwner(pod!)];
 		// The pods of one rollout start one after the other.
 		const first = Math.min(
 			time,

@@ -141,10 +141,12 @@ function listLogRows(scope: Scope): readonly Row[] {
 
 	return log.map(group => {
 		const occurrence = describeOccurrence(group, now);
+		const prefix = `${getSource(group)}: `;
+		const message = scope.isFull ? group.message : shortenError(group.message, maxMessageLength);
 		return {
 			section: 'Log',
 			priority: getPriority(group),
-			text: `${getSource(group)}: ${scope.isFull ? group.message : shortenError(group.message, maxMessageLength)}`,
+			text: message.startsWith(prefix) ? message : prefix + message,
 			...(occurrence !== '' && {aside: `(${occurrence})`}),
 		};
 	});

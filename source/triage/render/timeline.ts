@@ -15,8 +15,9 @@ import type {Change, Facts, Finding, TimelineEvent} from '../types.ts';
 /** Comparing manifests is slow for a large chart, so older revisions are listed without their changes. */
 const maxComparedRevisions = 3;
 
-const runsPods = ({kind, events}: Hook): boolean =>
-	['Job', 'Pod'].includes(kind) && !events.some(event => event.startsWith('test'));
+const isTest = ({events}: Hook): boolean => events.some(event => event.startsWith('test'));
+
+const runsPods = (hook: Hook): boolean => ['Job', 'Pod'].includes(hook.kind) && !isTest(hook);
 
 function describeHooks({facts, revision, baseline}: RevisionEntry): readonly string[] {
 	const {hooks} = revision.release;
@@ -30,11 +31,12 @@ function describeHooks({facts, revision, baseline}: RevisionEntry): readonly str
 		others.some(({kind, name}) => kind === hook.kind && name === hook.name);
 	const groups = {
 		failed: started.filter(({lastRun}) => lastRun.phase === 'Failed'),
-		ran: started.filter(hook => hook.lastRun.phase !== 'Failed' && runsPods(hook)),
-		'added, but not run': hooks.filter(
-			hook => !started.includes(hook) && !isIn(earlier, hook) && !hook.events.includes('test'),
+		ran: started.filter(hook => hook.lastRun.phase === 'Succeeded' && runsPods(hook)),
+		started: started.filter(hook => !['Failed', 'Succeeded'].includes(hook.lastRun.phase) && runsPods(hook)),
+		'added, but not run': hooks.filter(hook => !started.includes(hook) && !isIn(earlier, hook) && !isTest(hook)),
+		removed: earlier.filter(
+			hook => runsPods(hook) && !isIn(hooks, hook) && !hooks.some(({path}) => path === hook.path),
 		),
-		removed: earlier.filter(hook => runsPods(hook) && !hooks.some(({path}) => path === hook.path)),
 	};
 	return Object.entries(groups)
 		.filter(([, items]) => items.length > 0)
@@ -54,6 +56,14 @@ function listRevisionNotes(entry: RevisionEntry): readonly string[] {
 		before !== undefined && before !== after && `chart ${before} → ${after}`,
 		...describeHooks(entry),
 	].filter(note => typeof note === 'string');
+}
+
+function listNotes(entry: TimelineEntry): readonly string[] {
+	if (entry.source === 'revision') {
+		return listRevisionNotes(entry);
+	}
+
+	return entry.source === 'edit' && entry.edits[0]!.blame?.isGuess ? ['removals are not recorded'] : [];
 }
 
 function formatTitle(entry: TimelineEntry): string {
@@ -133,7 +143,7 @@ function toEvent(facts: Facts, entry: TimelineEntry, blamed: readonly Change[], 
 		release: 'release' in entry ? entry.release : null,
 		revision: entry.source === 'revision' ? entry.revision.revision.revision : null,
 		title: formatTitle(entry),
-		notes: entry.source === 'revision' ? listRevisionNotes(entry) : [],
+		notes: listNotes(entry),
 		// One value is often rendered into several fields.
 		changes: Array.from(Map.groupBy(changes, ({description}) => description).values(), ([change]) => change!),
 		omitted: described?.omitted ?? null,

@@ -30,6 +30,7 @@ import {
 	listReleaseResources,
 	listRevisionsLiveAt,
 } from './lookup.ts';
+import {readPermissions} from './read-permissions.ts';
 import {readPodInputs} from './read-pod-inputs.ts';
 import {readServers, type ClientSearch} from './read-servers.ts';
 import {listNamespaces, ResourceReader} from './reader.ts';
@@ -192,6 +193,7 @@ export async function readRelatedResources(
 		Promise.all(listNamespaces(listReleaseResources(facts)).map(async namespace => reader.listWarnings(namespace))),
 		readNetworking(reader, facts),
 		readReferences(reader, facts),
+		readPermissions(reader, clients.failures),
 	]);
 	const manifests = new Map<number, readonly ManifestObject[]>();
 	for (const {revision, record} of selectEarlierRevisions(facts)) {

@@ -26,6 +26,8 @@ export type RelatedResources = {
 export type Surroundings = {
 	/** Its namespace, the policies, quotas and webhooks there, and the configuration that it reads but does not own. */
 	readonly objects: readonly ApiObject[];
+	/** The keys of the lists that were read in full. */
+	readonly lists: readonly string[];
 	/** The latest actions of helm-triage on the release, from this machine's journal. */
 	readonly actions: ReadonlyArray<{readonly action: string; readonly began: string; readonly result: string}>;
 	readonly readErrors: readonly ReadFailure[];

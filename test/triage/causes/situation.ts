@@ -6,6 +6,7 @@ import type {Cluster} from '../../../source/kubernetes/types.ts';
 import {collectReleaseFacts} from '../../../source/triage/pipeline.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import {objectAt} from '../../../source/kubernetes/fields.ts';
+import {ok} from '../../../source/shared/result.ts';
 import type {Facts, Triage} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {resource, toManifestText, type Manifest} from '../../support/builders/manifests.ts';
@@ -20,6 +21,10 @@ export type Situation = {
 	readonly stored?: readonly Manifest[];
 	readonly before?: readonly Manifest[];
 	readonly revisions?: ReadonlyArray<Partial<RecordInput>>;
+	/** Live resources that are not part of the release. */
+	readonly outside?: readonly Manifest[];
+	/** The log lines of each pod, by its name. */
+	readonly logs?: Readonly<Record<string, readonly string[]>>;
 	/** A kind that the user may not read. */
 	readonly denied?: string;
 };
@@ -49,6 +54,8 @@ export async function collectFacts({
 	stored = live,
 	before = stored,
 	revisions = [{}, {}],
+	outside = [],
+	logs,
 	denied,
 }: Situation): Promise<Facts> {
 	const records = revisions.map((input, index) => {
@@ -70,12 +77,14 @@ export async function collectFacts({
 			data: {release: payload},
 		});
 	});
-	const objects = live.map(item => ({
+	const objects = [...live, ...outside].map(item => ({
 		...item,
 		metadata: {
 			creationTimestamp: at(2000),
-			...(!/Class$|^(?:Node|PersistentVolume)$/v.test(item.kind) && {namespace: 'shop'}),
-			...(isInRelease(item) && ownership),
+			...(!/Class$|^Cluster|Configuration$|^(?:Node|Namespace|PersistentVolume)$/v.test(item.kind) && {
+				namespace: 'shop',
+			}),
+			...(isInRelease(item) && live.includes(item) && ownership),
 			...item.metadata,
 		},
 	}));
@@ -86,9 +95,10 @@ export async function collectFacts({
 		JSON.stringify({apiVersion: 'v1', kind: 'List', items: [...records, ...objects]}),
 	);
 	const session = await createRealSession({from});
+	const log: Cluster['log'] = async ({pod}) => ok(logs?.[pod] ?? null);
 	const {facts} = await valueOf(
 		collectReleaseFacts(
-			{...session, cluster: session.cluster && deny(session.cluster, denied)},
+			{...session, cluster: session.cluster && {...deny(session.cluster, denied), ...(logs && {log})}},
 			{namespace: 'shop', name: 'web', live: true},
 			new AbortController().signal,
 		),

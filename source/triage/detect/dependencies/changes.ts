@@ -3,6 +3,7 @@ import {formatReleaseAddress, type ReleaseAddress} from '../../../release/addres
 import {formatShortDuration} from '../../../shared/time.ts';
 import {buildFix, formatResource} from '../../causes/cause.ts';
 import type {Cause, ChangeSearch} from '../../causes/types.ts';
+import {findSymptomOf} from '../../evidence/symptoms.ts';
 import {buildTriageCommand} from '../../options/options.ts';
 import type {Facts, Option} from '../../types.ts';
 import {explainFailure} from './explain-failure.ts';
@@ -15,14 +16,14 @@ export const offerUpstreamRollback = (facts: Facts, release: ReleaseAddress, to:
 		'Run another upgrade or rollback of that release.',
 	);
 
-function formatLead(leadMs: number | null): string {
-	if (leadMs === null) {
-		return 'earlier';
+/** Relates the change to the start of the failure only if their order is known. */
+function formatLead(facts: Facts, client: Cause, leadMs: number | null, age: string | null): string {
+	if (leadMs !== null && leadMs >= 1000) {
+		return `${formatShortDuration(leadMs / 1000)} before the failure began`;
 	}
 
-	return leadMs < 1000
-		? 'at about the time that the failure began'
-		: `${formatShortDuration(leadMs / 1000)} before the failure began`;
+	const isExact = leadMs !== null && findSymptomOf(facts, client.resource)?.onset?.kind !== 'pod-created';
+	return isExact ? 'at about the time that the failure began' : (age ?? 'recently');
 }
 
 export function traceToChange(facts: Facts, client: Cause, search: ChangeSearch): Cause | null {
@@ -38,7 +39,7 @@ export function traceToChange(facts: Facts, client: Cause, search: ChangeSearch)
 	return explainFailure(client, {
 		code: 'dependency-changed',
 		rule: 'dependency-failed',
-		summary: `${client.summary}. ${subject}, which it ${isDirect ? 'calls' : 'depends on'}, changed ${formatLead(leadMs)}`,
+		summary: `${client.summary}. ${subject}, which it ${isDirect ? 'calls' : 'depends on'}, changed ${formatLead(facts, client, leadMs, blame.changes[0]?.age ?? null)}`,
 		quote: client.quote,
 		blame: release === null ? blame : {...blame, edits: [], baselines: [], values: []},
 		fixes: release === null || target === null ? [] : [{...offerUpstreamRollback(facts, release, target), isGuess}],

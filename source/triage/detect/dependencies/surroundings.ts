@@ -14,12 +14,12 @@ import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {listCalls, referTo} from '../../evidence/calls.ts';
 import {formatValue} from '../../evidence/field-changes.ts';
 import {listWrites} from '../../evidence/outside-changes.ts';
-import {listPoliciesBetween} from '../../evidence/settings/connections.ts';
+import {findDenial} from '../../evidence/settings/connections.ts';
 import {describeMutators, listPodDifferences} from '../../evidence/settings/pod-differences.ts';
 import {listUnreadWrites} from '../../evidence/settings/unread-writes.ts';
 import {findSymptomOf, maxLeadMs} from '../../evidence/symptoms.ts';
 import {getTimeline} from '../../evidence/timeline.ts';
-import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
+import {authenticationErrorPattern, nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
 import {isSameResource} from '../../facts/workloads.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
 import {isInManifest} from '../../resources/lookup.ts';
@@ -35,15 +35,15 @@ export function traceToAdmission(facts: Facts, cause: Cause): Cause | null {
 	const limit = (symptom ? listPodDifferences(facts, symptom) : []).find(({path}) =>
 		formatFieldPath(path).endsWith(field),
 	);
-	const mutators = limit && describeMutators(facts, symptom!);
 	// A limit in the chart overrides the default of a LimitRange, so that failure has its usual fix.
-	if (!mutators || limit.before === null) {
+	if (limit === undefined || limit.before === null) {
 		return null;
 	}
 
+	const mutators = describeMutators(facts, symptom!, [limit]);
 	return {
 		...cause,
-		summary: `${cause.summary}, but its template says ${formatValue(limit.before)}. ${mutators}`,
+		summary: `${cause.summary}, but its template says ${formatValue(limit.before)}${mutators === null ? '' : `. ${mutators}`}`,
 		setting: 'pod-differs',
 		changes: [],
 		fixes: [],
@@ -90,14 +90,19 @@ export function traceToPolicy(facts: Facts, cause: Cause, search: ChangeSearch):
 	const symptom = cannotReach(cause) ? findSymptomOf(facts, cause.resource) : undefined;
 	const calls = symptom ? listCalls(facts, symptom.workload) : [];
 	const named = calls.filter(({isInError}) => isInError);
+	// A client that got as far as connecting has resolved the name.
+	const isLookup = nameResolutionErrorPattern.test(cause.error?.text ?? '');
 	const denial = (named.length > 0 ? named : calls)
-		.map(call => ({call, policies: listPoliciesBetween(facts, symptom!.workload, call)}))
-		.find(({policies}) => policies.length > 0);
+		.flatMap(call => {
+			const found = findDenial(facts, symptom!.workload, call);
+			return found === null ? [] : {call, ...found};
+		})
+		.find(({isOfDns}) => !isOfDns || isLookup);
 	if (denial === undefined) {
 		return null;
 	}
 
-	const {call, policies} = denial;
+	const {call, policies, isOfDns} = denial;
 	const lastChange = Math.max(
 		...policies.flatMap(policy => listWrites(policy)).map(({time}) => time),
 		...[...(symptom!.workload.pods ?? []), ...(call.pods ?? [])].map(
@@ -112,7 +117,7 @@ export function traceToPolicy(facts: Facts, cause: Cause, search: ChangeSearch):
 	const resources = policies.map(policy => referTo(policy));
 	const names = formatNames(resources.map(resource => formatResource(resource)));
 	const outside = policies.find(policy => !isInManifest(facts, referTo(policy)));
-	const title = `Allow the traffic from ${cause.resource.name} to ${getName(call.service)} in ${names}`;
+	const title = `Allow the traffic from ${cause.resource.name} to ${isOfDns ? 'DNS' : getName(call.service)} in ${names}`;
 	const writes = getTimeline(facts).filter(
 		entry => entry.source === 'write' && resources.some(resource => isSameResource(resource, entry.resource)),
 	);
@@ -120,7 +125,7 @@ export function traceToPolicy(facts: Facts, cause: Cause, search: ChangeSearch):
 		code: 'network-policy-denies-call',
 		rule: 'traffic-blocked',
 		setting: 'call',
-		summary: `${cause.summary}. ${names} ${policies.length === 1 ? 'does' : 'do'} not allow it to reach ${formatResource(referTo(call.service))}`,
+		summary: `${cause.summary}. ${names} ${policies.length === 1 ? 'does' : 'do'} not allow it to reach ${isOfDns ? 'DNS' : formatResource(referTo(call.service))}`,
 		quote: cause.quote,
 		suspects: [
 			...resources.map(resource => suspect(resource, /^spec/u)),

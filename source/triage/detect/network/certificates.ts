@@ -1,28 +1,35 @@
+import {isNearExpiry} from '../../../shared/certificates.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildChartFix, createCause, formatNames, formatResource, suspect} from '../../causes/cause.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
+import {listCalls} from '../../evidence/calls.ts';
 import {listCertificates, type UsedCertificate} from '../../evidence/certificates.ts';
 import {listSymptoms} from '../../evidence/symptoms.ts';
+import {isSameResource} from '../../facts/workloads.ts';
 import {isInManifest} from '../../resources/lookup.ts';
-import type {Facts} from '../../types.ts';
-
-const dayMs = 24 * 60 * 60_000;
-const noticeMs = 7 * dayMs;
+import type {Facts, Workload} from '../../types.ts';
 
 /** A certificate that has been expired for longer without an error is probably a default that nothing verifies. */
-const maxUnnoticedMs = 30 * dayMs;
+const maxUnnoticedMs = 30 * 24 * 60 * 60_000;
+
+/** An error about the certificate of some other server must not be put down to this one. */
+function isConcerned(facts: Facts, workload: Workload, {users}: UsedCertificate): boolean {
+	const peers = [workload, ...listCalls(facts, workload).flatMap(({workloads}) => workloads)];
+	return users.some(user => peers.some(peer => isSameResource(peer, user)));
+}
 
 function checkCertificate(facts: Facts, certificate: UsedCertificate, now: number): Cause | null {
-	const {resource, key, users, notBefore, notAfter, isPresented} = certificate;
+	const {resource, key, users, notAfter, isPresented} = certificate;
 	const isExpired = notAfter <= now;
 	const failing = listSymptoms(facts)
 		.filter(
 			({messages}) =>
 				isExpired && messages.some(text => /expired/iu.test(text) && /cert|x509|ssl|tls/iu.test(text)),
 		)
-		.map(({workload}) => workload);
-	// A short-lived certificate is always close to its end, and is renewed by a controller.
-	const isExpiring = notAfter - now < Math.min(noticeMs, (notAfter - notBefore) / 10);
+		.map(({workload}) => workload)
+		.filter(workload => isConcerned(facts, workload, certificate));
+	// Saved files can be of any age, so they cannot tell how much time is left.
+	const isExpiring = isExpired || (!facts.nowIsFloor && isNearExpiry(certificate, now));
 	if (!isExpiring || (!isPresented && failing.length === 0)) {
 		return null;
 	}

@@ -1,7 +1,7 @@
 /** What stands between a workload and the Services that it calls. */
 import {listDenyingPolicies, listPoliciesDenyingDns} from '../../../graph/network-policies.ts';
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
-import {isPodActive, isPodReady, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {getNamespace, isPodActive, isPodReady, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {formatCount} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatNames, formatResource, toReference} from '../../causes/cause.ts';
@@ -12,14 +12,20 @@ import {getPodOwner, getWideGraph, listCalls, referTo, type Call} from '../calls
 import {getNamespaceLabels, listPodsOrTemplate} from '../outside.ts';
 import {findSymptomOf} from '../symptoms.ts';
 
-/** Lists the policies that keep a workload from every pod behind a Service, or from looking up its name. */
-export function listPoliciesBetween(
-	facts: Facts,
-	workload: Workload,
-	{service, port, pods}: Call,
-): readonly ApiObject[] {
-	const policies = getWideGraph(facts).list('NetworkPolicy');
-	const client = listPodsOrTemplate(workload)[0]!;
+export type Denial = {
+	readonly policies: readonly ApiObject[];
+	/** They allow the connection, but not the lookup of the Service's name. */
+	readonly isOfDns: boolean;
+};
+
+/** Finds the policies that keep a workload from every pod behind a Service, or from looking up its name. */
+export function findDenial(facts: Facts, workload: Workload, {service, port, pods}: Call): Denial | null {
+	const graph = getWideGraph(facts);
+	// Any policy that was not read could allow the traffic.
+	const policies = graph
+		.list('NetworkPolicy')
+		.filter(policy => graph.isListed('NetworkPolicy', getNamespace(policy)));
+	const client = findSymptomOf(facts, workload)?.pod?.live ?? listPodsOrTemplate(workload)[0]!;
 	const all = listAt(service, 'spec.ports');
 	const ports = port === null ? all : all.filter(item => textAt(item, 'port') === port);
 	const denials = (pods ?? []).map(server =>
@@ -30,8 +36,12 @@ export function listPoliciesBetween(
 			getNamespaceLabels: name => getNamespaceLabels(facts, name),
 		}),
 	);
-	const isDenied = denials.length > 0 && denials.every(({length}) => length > 0);
-	return isDenied ? denials[0]! : listPoliciesDenyingDns(policies, client);
+	if (denials.length > 0 && denials.every(({length}) => length > 0)) {
+		return {policies: denials[0]!, isOfDns: false};
+	}
+
+	const denyingDns = listPoliciesDenyingDns(policies, client);
+	return denyingDns.length === 0 ? null : {policies: denyingDns, isOfDns: true};
 }
 
 /** Finds a node with a client but no ready server, from which a Service that keeps traffic local is unreachable. */
@@ -59,8 +69,13 @@ function findMismatch(facts: Facts, workload: Workload, call: Call): string | nu
 		return `has internalTrafficPolicy Local, and no ready pod on the client's node ${node}`;
 	}
 
-	const policies = listPoliciesBetween(facts, workload, call).map(policy => formatResource(referTo(policy)));
-	return policies.length === 0 ? null : `is not allowed by ${formatNames(policies)}`;
+	const denial = findDenial(facts, workload, call);
+	if (denial === null) {
+		return null;
+	}
+
+	const names = formatNames(denial.policies.map(policy => formatResource(referTo(policy))));
+	return denial.isOfDns ? `needs DNS, and that is not allowed by ${names}` : `is not allowed by ${names}`;
 }
 
 function describeEndpoints({pods, service}: Call): string {
@@ -71,7 +86,7 @@ function describeEndpoints({pods, service}: Call): string {
 
 	const ready = pods.filter(pod => isPodReady(pod));
 	const owners = new Set(ready.map(pod => formatResource(getPodOwner(pod))));
-	return `has ${formatCount(ready.length, 'ready endpoint')}${owners.size > 1 ? `, in ${formatNames(owners)}` : ''}`;
+	return `selects ${formatCount(ready.length, 'ready pod')}${owners.size > 1 ? `, of ${formatNames(owners)}` : ''}`;
 }
 
 const maxCallsWithoutAddress = 2;
@@ -90,10 +105,12 @@ function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setti
 			return [];
 		}
 
+		// An address in the configuration need not be in use.
+		const verb = failed.includes(call) ? 'calls' : 'is set to call';
 		return {
 			topic: 'call',
 			resource: toReference(workload),
-			summary: `${workload.name} calls ${formatResource(referTo(call.service))}, which ${mismatch ?? describeEndpoints(call)}`,
+			summary: `${workload.name} ${verb} ${formatResource(referTo(call.service))}, which ${mismatch ?? describeEndpoints(call)}`,
 			isMismatch: mismatch !== null,
 		};
 	});

@@ -4,7 +4,7 @@ import {getProbeTiming} from '../../../health/probes.ts';
 import type {ProbeType} from '../../../health/types.ts';
 import {getAllContainers, getName, listAt, objectAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import {isSameResource} from '../../facts/workloads.ts';
-import type {ApiObject} from '../../../shared/json.ts';
+import type {ApiObject, JsonValue} from '../../../shared/json.ts';
 import {formatShortDuration} from '../../../shared/time.ts';
 import {formatResource, toReference} from '../../causes/cause.ts';
 import {listPaths, mentionsPath} from '../../facts/failure-kinds.ts';
@@ -45,8 +45,9 @@ export function describeProbe(_facts: Facts, {workload, pod}: Symptom): readonly
 	];
 }
 
+/** Matches `open /data/db: permission denied`, but not `permission denied for table items`. */
 const fileAccessPattern =
-	/permission denied|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|read-only file|\bEROFS|AccessDeniedException: \//iu;
+	/permission denied(?! (?:for|to) )|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|read-only file|\bEROFS|AccessDeniedException: \//iu;
 
 function describeMount({pod, spec}: FailingContainer, path: string): string {
 	const mount = listAt(spec, 'volumeMounts')
@@ -54,7 +55,7 @@ function describeMount({pod, spec}: FailingContainer, path: string): string {
 		.toSorted((a, b) => textAt(b, 'mountPath')!.length - textAt(a, 'mountPath')!.length)[0];
 	if (mount === undefined) {
 		const isReadOnly = objectAt(spec, 'securityContext')['readOnlyRootFilesystem'] === true;
-		return `${path} is on the ${isReadOnly ? 'read-only ' : ''}root file system`;
+		return `${path} is in no volume mount${isReadOnly ? ', and the root file system is read-only' : ''}`;
 	}
 
 	const claim = getClaimsByVolume(pod).get(mount['name']);
@@ -107,8 +108,10 @@ export function describeReplacement(facts: Facts, symptom: Symptom): readonly Se
 	}
 
 	const created = timeAt(container.pod, 'metadata.creationTimestamp') ?? 0;
+	// A command is redacted as a list, in which a password follows its flag.
+	const lifecycle = facts.redactor.json(objectAt(container.spec, 'lifecycle') as JsonValue);
 	const hooks = ['postStart', 'preStop'].flatMap(hook => {
-		const handler = objectAt(container.spec, `lifecycle.${hook}`);
+		const handler = objectAt(lifecycle, hook);
 		return Object.keys(handler).length === 0 ? [] : `${hook} hook ${JSON.stringify(handler)}`;
 	});
 	const claims = (facts.related?.claims ?? [])

@@ -1,7 +1,8 @@
 /** What admission changed in a pod after it was made from its template. */
 import {compareValues} from '../../../diff/values.ts';
 import {findOwner} from '../../../graph/owners.ts';
-import {getName, getPodTemplate, objectAt} from '../../../kubernetes/fields.ts';
+import type {EvaluatedPod} from '../../../health/pods.ts';
+import {getName, getPodTemplate, objectAt, timeAt} from '../../../kubernetes/fields.ts';
 import {isSameQuantity} from '../../../kubernetes/quantity.ts';
 import type {FieldChange} from '../../../shared/diff/change.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
@@ -20,9 +21,13 @@ const comparedPattern =
 
 const maxShownDifferences = 2;
 
+const findSubject = (facts: Facts, {workload, pod, errors}: Symptom): EvaluatedPod | undefined =>
+	pod ?? evaluateWorkloadPods(facts, workload).find(({name}) => name === errors?.log.source.pod);
+
 /** The values are redacted. Empty if the template that the pod was made from is not known. */
-export function listPodDifferences(facts: Facts, {workload, pod, errors}: Symptom): readonly FieldChange[] {
-	const subject = pod ?? evaluateWorkloadPods(facts, workload).find(({name}) => name === errors?.log.source.pod);
+export function listPodDifferences(facts: Facts, symptom: Symptom): readonly FieldChange[] {
+	const {workload} = symptom;
+	const subject = findSubject(facts, symptom);
 	const ownerName = subject && findOwner(subject.live)?.to.name;
 	const isDirect = ownerName === workload.name && subject?.current === true;
 	const owner = isDirect ? workload.live : workload.podOwners.find(item => getName(item) === ownerName);
@@ -40,10 +45,14 @@ export function listPodDifferences(facts: Facts, {workload, pod, errors}: Sympto
 		.toSorted((a, b) => Number(a.before === null) - Number(b.before === null));
 }
 
-/** Names what may change the pods of a workload when they are created, or returns null if nothing was found. */
-export function describeMutators(facts: Facts, {workload}: Symptom): string | null {
-	const mutators = listActingOn(facts, workload.pods ?? [])
-		.filter(({kind}) => kind === 'MutatingWebhookConfiguration' || kind === 'LimitRange')
+/** Names what can have made these differences when the pod was created, or returns null if nothing was found. */
+export function describeMutators(facts: Facts, symptom: Symptom, differences: readonly FieldChange[]): string | null {
+	const pod = findSubject(facts, symptom);
+	// A LimitRange only fills in what is not set.
+	const hasDefault = differences.some(({path, before}) => before === null && path.includes('resources'));
+	const mutators = listActingOn(facts, pod ? [pod.live] : [])
+		.filter(({kind}) => kind === 'MutatingWebhookConfiguration' || (kind === 'LimitRange' && hasDefault))
+		.filter(object => (timeAt(object, 'metadata.creationTimestamp') ?? 0) <= (pod?.created ?? Infinity))
 		.map(object => formatResource(referTo(object)));
 	return mutators.length === 0
 		? null
@@ -72,7 +81,7 @@ export function describePodDifferences(facts: Facts, symptom: Symptom): readonly
 		{
 			topic: 'pod-differs',
 			resource: toReference(symptom.workload),
-			summary: [summary, describeMutators(facts, symptom)].filter(Boolean).join('; '),
+			summary: [summary, describeMutators(facts, symptom, differences)].filter(Boolean).join('; '),
 			isMismatch: differences[0]!.before !== null,
 		},
 	];

@@ -1,38 +1,59 @@
 /** Where the resources and permissions that a failing workload lacks are declared. */
-import {listGrants} from '../../../graph/permissions.ts';
+import {listBindings} from '../../../graph/permissions.ts';
+import type {Edge} from '../../../graph/types.ts';
+import {getNamespace, listAt} from '../../../kubernetes/fields.ts';
+import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
-import {joinWithAnd} from '../../../shared/format.ts';
-import {formatResource, toReference} from '../../causes/cause.ts';
+import {formatCount, joinWithAnd} from '../../../shared/format.ts';
+import type {ApiObject} from '../../../shared/json.ts';
+import {formatNames, formatResource, toReference} from '../../causes/cause.ts';
+import {findStartedHooks} from '../../facts/hook-runs.ts';
 import {findStored, getPreviousRevision, isInManifest} from '../../resources/lookup.ts';
+import {forbiddenPattern} from '../../resources/read-permissions.ts';
 import type {Facts, ResourceReference, Setting} from '../../types.ts';
 import {getWideGraph} from '../calls.ts';
 import type {Symptom} from '../symptoms.ts';
 
 const maxListedResources = 6;
+const maxListedRules = 4;
 
+/** Example: `get, list on pods and deployments.apps`. */
+function describeRule(rule: ApiObject): string {
+	const resources = getStringList(rule, 'apiGroups').flatMap(group =>
+		getStringList(rule, 'resources').map(resource => (group === '' ? resource : `${resource}.${group}`)),
+	);
+	const targets = joinWithAnd([...resources, ...getStringList(rule, 'nonResourceURLs')], maxListedResources);
+	const names = getStringList(rule, 'resourceNames');
+	return `${getStringList(rule, 'verbs').join(', ')} on ${targets}${names.length > 0 ? ` named ${formatNames(names)}` : ''}`;
+}
+
+function describeRole({from, to, targets: [role], state}: Edge): string {
+	const scope = from['kind'] === 'RoleBinding' && to.kind === 'ClusterRole' ? ` in ${getNamespace(from)}` : '';
+	const name = formatResource(to) + scope;
+	if (role === undefined) {
+		return `${name} (${state === 'unknown' ? 'not read' : 'does not exist'})`;
+	}
+
+	const rules = listAt(role, 'rules').map(rule => describeRule(rule));
+	const rest = rules.length > maxListedRules ? [formatCount(rules.length - maxListedRules, 'more rule')] : [];
+	return `${name} (${[...rules.slice(0, maxListedRules), ...rest].join('; ') || 'no rules'})`;
+}
+
+/** Bindings to groups of ServiceAccounts are not followed, so this says what names the account, not all that it may do. */
 export function describePermissions(facts: Facts, {workload, messages}: Symptom): readonly Setting[] {
 	const graph = getWideGraph(facts);
 	const [edge] = graph.edgesFrom(workload.live, 'service-account');
-	if (edge === undefined || !messages.some(text => /system:serviceaccount:|is forbidden/u.test(text))) {
+	if (edge === undefined || !messages.some(text => forbiddenPattern.test(text))) {
 		return [];
 	}
 
-	const byVerbs = Map.groupBy(
-		Map.groupBy(listGrants(graph, workload.live), ({resource}) => resource),
-		([, grants]) => [...new Set(grants.map(({verb}) => verb))].join(', '),
-	);
-	const rules = Array.from(
-		byVerbs,
-		([verbs, resources]) =>
-			`${verbs} on ${joinWithAnd(
-				resources.map(([name]) => name),
-				maxListedResources,
-			)}`,
-	);
+	const roles = listBindings(graph, workload.live).flatMap(binding => graph.edgesFrom(binding, 'role'));
+	const account = formatResource(edge.to);
+	const isComplete = graph.isListed('RoleBinding', workload.namespace) && graph.isListed('ClusterRoleBinding', null);
 	const summary =
-		rules.length === 0
-			? `The release grants ${formatResource(edge.to)} nothing`
-			: `The release grants ${formatResource(edge.to)} ${rules.join('; ')}`;
+		roles.length === 0
+			? `No binding${isComplete ? '' : ' that was read'} names ${account}`
+			: `${account} has ${joinWithAnd(roles.map(role => describeRole(role)))}${isComplete ? '' : '; not all bindings were read'}`;
 	return [{topic: 'permissions', resource: toReference(workload), summary, isMismatch: false}];
 }
 
@@ -42,7 +63,7 @@ function findDeclaration(facts: Facts, target: ResourceReference): string {
 		({kind, name}) => kind === target.kind && name === target.name,
 	);
 	if (hook !== undefined) {
-		const hasRun = hook.lastRun.startedAt !== null;
+		const hasRun = findStartedHooks(facts.history, last!, hook.events).includes(hook);
 		const policy = hook.deletePolicies.length === 0 ? '' : `, deleted on ${hook.deletePolicies.join(', ')}`;
 		return `is a ${hook.events.join(', ')} hook${hasRun ? policy : `, which revision ${last!.revision} did not run`}`;
 	}
@@ -62,13 +83,15 @@ export function describeMissingReferences(facts: Facts, {workload, pod}: Symptom
 	const missing = getWideGraph(facts)
 		.edgesFrom(workload.live, 'config', 'claim', 'service-account')
 		.filter(
-			({to, problem}) => (problem === 'missing' && !to.isOptional) || detail.includes(`"${to.name}" not found`),
+			({to, problem}) =>
+				(problem === 'missing' && !to.isOptional) ||
+				detail.includes(`${to.kind.toLowerCase()} "${to.name}" not found`),
 		)
 		.map(({to}) => toReference(to));
 	return Array.from(new Map(missing.map(target => [formatResource(target), target])), ([name, target]) => ({
 		topic: 'declaration',
 		resource: toReference(workload),
-		summary: `${name} ${findDeclaration(facts, target)}`,
+		summary: `The missing ${name} ${findDeclaration(facts, target)}`,
 		isMismatch: true,
 	}));
 }

@@ -1,3 +1,4 @@
+import {isNearExpiry, type Validity} from '../../../shared/certificates.ts';
 import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
 import {formatResource} from '../../causes/cause.ts';
 import type {Facts, Setting} from '../../types.ts';
@@ -20,7 +21,17 @@ const symptomRules = [
 	describeReplacement,
 ];
 
-const expiryNoticeMs = 14 * 24 * 60 * 60_000;
+function describeValidity({notBefore, notAfter}: Validity, {now, nowIsFloor}: Facts): string {
+	if (notAfter <= now!) {
+		return `expired at ${formatUtcTime(notAfter)}`;
+	}
+
+	if (nowIsFloor || notBefore > now!) {
+		return `is valid from ${formatUtcTime(notBefore)} to ${formatUtcTime(notAfter)}`;
+	}
+
+	return `expires in ${formatShortDuration((notAfter - now!) / 1000)}`;
+}
 
 /** An error about a certificate makes all of them relevant. */
 function describeCertificates(facts: Facts): readonly Setting[] {
@@ -29,16 +40,12 @@ function describeCertificates(facts: Facts): readonly Setting[] {
 		messages.some(text => /x509|certificate/iu.test(text)),
 	);
 	return listCertificates(facts)
-		.filter(({notAfter}) => now !== null && (isSuspected || notAfter - now < expiryNoticeMs))
-		.map(({resource, key, notAfter}) => ({
+		.filter(certificate => now !== null && (isSuspected || isNearExpiry(certificate, now)))
+		.map(certificate => ({
 			topic: 'certificate',
-			resource,
-			summary:
-				`${key} in ${formatResource(resource)} ` +
-				(notAfter <= now!
-					? `expired at ${formatUtcTime(notAfter)}`
-					: `expires in ${formatShortDuration((notAfter - now!) / 1000)}`),
-			isMismatch: notAfter <= now!,
+			resource: certificate.resource,
+			summary: `${certificate.key} in ${formatResource(certificate.resource)} ${describeValidity(certificate, facts)}`,
+			isMismatch: certificate.notAfter <= now!,
 		}));
 }
 

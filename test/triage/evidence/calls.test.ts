@@ -1,0 +1,106 @@
+import {describe, expect, it} from 'vitest';
+import {networkPolicy, workload, type Manifest} from '../../support/builders/manifests.ts';
+import {wording} from '../../support/wording.ts';
+import type {Situation} from '../causes/situation.ts';
+import {
+	apiService,
+	client,
+	crash,
+	dataFields,
+	denyAll,
+	listSettings,
+	observe,
+	repeat,
+	serve,
+	timeout,
+	writtenBy,
+} from './scene.ts';
+
+const api = serve(workload({name: 'api'}));
+const live = [...serve(client), apiService(), ...api];
+const logs = {'web-0': repeat(timeout, 9900)};
+
+async function listCodes(situation: Situation): Promise<readonly string[]> {
+	const {findings} = await observe(situation);
+	return findings.flatMap(({cause}) => cause?.code ?? []);
+}
+
+it('describes the Service of a failed call, and says nothing of one that works', async () => {
+	expect(await listSettings({live, logs}, 'call')).toMatchObject([
+		{summary: wording('Service/api'), isMismatch: false},
+	]);
+	expect(await listSettings({live}, 'call')).toEqual([]);
+});
+
+it('lists a port that the Service lacks, even without an error', async () => {
+	const moved = [...serve(client), apiService({ports: [{port: 81, targetPort: 'http'}]}), ...api];
+	expect(await listSettings({live: moved}, 'call')).toMatchObject([{summary: wording('80', '81'), isMismatch: true}]);
+});
+
+describe('a NetworkPolicy', () => {
+	const code = 'network-policy-denies-call';
+	const recently = (policy: Manifest): Manifest =>
+		writtenBy(policy, {manager: 'kubectl-create', time: 9890, fields: {'f:spec': dataFields()}});
+
+	it('is blamed for a call that it does not allow', async () => {
+		const {findings} = await observe({live, logs, outside: [recently(denyAll('api'))]});
+		expect(findings[0]).toMatchObject({cause: {code}, changes: [{resource: {name: 'isolate-api'}}]});
+	});
+
+	it('is not blamed if another allows the call', async () => {
+		const outside = [recently(denyAll('api')), networkPolicy(8080, 'api')];
+		expect(await listCodes({live, logs, outside})).not.toContain(code);
+	});
+
+	it('raises no alarm while the call works', async () => {
+		expect(await listCodes({live, outside: [denyAll('api')]})).toEqual([]);
+	});
+
+	it('is not evaluated if the others could not be listed', async () => {
+		const facts = {live: [...live, denyAll('api')], logs};
+		expect(await listSettings(facts, 'call')).toMatchObject([{isMismatch: true}]);
+		expect(await listSettings({...facts, denied: 'NetworkPolicy'}, 'call')).toMatchObject([{isMismatch: false}]);
+	});
+
+	it('that forgets DNS is blamed only for a failed lookup', async () => {
+		const outside = [recently(denyAll('web', 'Egress', {egress: [{ports: [{port: 8080}]}]}))];
+		const lookup = {'web-0': repeat('ERROR GET http://api:80/items failed: no such host', 9900)};
+		const {findings} = await observe({live, logs: lookup, outside});
+		expect(findings[0]).toMatchObject({cause: {code}, title: wording('DNS')});
+		expect(await listCodes({live, logs, outside})).not.toContain(code);
+	});
+});
+
+describe('a Service that keeps traffic on its node', () => {
+	const code = 'service-not-on-node';
+	const local = apiService({internalTrafficPolicy: 'Local'});
+	const elsewhere = {spec: {nodeName: 'b'}};
+
+	it('is reported with the edit if a client runs on another node', async () => {
+		const fields = {'f:spec': {'f:internalTrafficPolicy': {}}};
+		const others = [...serve(client, elsewhere), ...api];
+		const {findings, observed} = await observe({
+			stored: [...others, apiService()],
+			live: [...others, writtenBy(local, {manager: 'kubectl-patch', time: 9000, fields})],
+		});
+		expect(findings[0]).toMatchObject({cause: {code}, changes: [{path: 'spec.internalTrafficPolicy'}]});
+		expect(observed.status).toBe('failing');
+	});
+
+	it('is not reported for a client on the same node', async () => {
+		expect(await listCodes({live: [...serve(client), local, ...api]})).toEqual([]);
+	});
+
+	it('does not hide an unrelated crash of the client', async () => {
+		const crashLog = {'web-0': repeat('FATAL unknown option', 9980, 9980)};
+		const {findings} = await observe({live: [...crash(client, elsewhere), local, ...api], logs: crashLog});
+		expect(findings[0]?.cause?.resource.name).toBe('web');
+	});
+
+	it('is reported for an agent on each node only if its client complains', async () => {
+		const metadata = {ownerReferences: [{apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'api', controller: true}]};
+		const outside = [local, ...serve(workload({kind: 'DaemonSet', name: 'api'}), {metadata})];
+		expect(await listCodes({live: serve(client, elsewhere), outside})).toEqual([]);
+		expect(await listCodes({live: serve(client, elsewhere), outside, logs})).toContain(code);
+	});
+});
