@@ -56,6 +56,8 @@ type DiagnosisScope = {
 	readonly scope: PlanScope;
 	/** Replaces the detectors of a full diagnosis. */
 	readonly detect?: Detector;
+	/** For a caller that shows no options until the end. */
+	readonly yieldsUnplanned?: boolean | undefined;
 };
 
 const fullScope: DiagnosisScope = {scope: 'all'};
@@ -107,7 +109,7 @@ async function checkOptions(
 
 /**
  * Evaluates collected facts, then again with the preflight and the renders that the first result calls for.
- * @yields The diagnosis before anything that runs Helm has finished.
+ * @yields The first evaluation if it is wanted, and the diagnosis before anything that runs Helm has finished.
  */
 export async function* diagnoseFacts(
 	session: CachedSession,
@@ -116,6 +118,10 @@ export async function* diagnoseFacts(
 	scope: DiagnosisScope = fullScope,
 ): AsyncTask<Triage> {
 	const first = triage(read.facts, undefined, scope.detect);
+	if (scope.yieldsUnplanned === true) {
+		yield {kind: 'partial', value: first};
+	}
+
 	const planUpgrades = async (): Promise<readonly [DiagnosedSession, CheckedOptions]> => {
 		const refined = await refineFacts(session, read.facts, first, signal);
 		const hasNews = Object.values(refined).some(Boolean);
@@ -153,7 +159,7 @@ export async function* diagnoseFacts(
 /** Like `triageRelease`, with preflight for the options. */
 export async function* diagnoseRelease(
 	session: Session,
-	query: TriageQuery & {readonly plans?: PlanScope},
+	query: TriageQuery & Pick<DiagnosisScope, 'yieldsUnplanned'> & {readonly plans?: PlanScope},
 	signal: AbortSignal,
 ): AsyncTask<TriagedRelease> {
 	const cachedSession = createCachedSession(session);
@@ -170,7 +176,10 @@ export async function* diagnoseRelease(
 
 	const {facts, ...loaded} = read.value;
 	const diagnosis = yield* mapPartials(
-		diagnoseFacts(cachedSession, read.value, signal, {scope: query.plans ?? 'all'}),
+		diagnoseFacts(cachedSession, read.value, signal, {
+			scope: query.plans ?? 'all',
+			yieldsUnplanned: query.yieldsUnplanned,
+		}),
 		partial => ({...loaded, triage: partial}),
 	);
 	if (!diagnosis.ok) {

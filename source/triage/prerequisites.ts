@@ -13,6 +13,9 @@ export type Prerequisite =
 	/** The command to run once the earlier steps are done. */
 	| {readonly kind: 'run'; readonly command: string};
 
+/** The prerequisite of every command that was derived from files or a snapshot. */
+export const clusterAccess = 'access to the cluster these records came from';
+
 export const hasKind = <Kind extends Exclude<Prerequisite, string>['kind']>(
 	prerequisite: Prerequisite | undefined,
 	kind: Kind,

@@ -401,5 +401,6 @@ export type Triage = {
 	readonly hasUnreadWorkloads: boolean;
 	/** Sentences about the workloads whose verdict is unknown. */
 	readonly unproven: readonly string[];
-	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
+	/** `isImplied` marks what files can never show. */
+	readonly unknown: ReadonlyArray<{readonly what: string; readonly verb: string | null; readonly isImplied?: true}>;
 };

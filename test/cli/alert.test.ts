@@ -136,7 +136,7 @@ describe('workloads outside a release', () => {
 		const {code, stdout} = await triage(`${fraudPod} --full`, detachFraud(metadata));
 		expect(stdout).toEqual(wording());
 		expect(stdout).toContain('OOMKilled');
-		expect(stdout).not.toMatch(/revision|unmanaged-resource|helm-triage |upgrade/iv);
+		expect(stdout).not.toMatch(/revision \d|unmanaged-resource|helm-triage |upgrade/iv);
 		expect(code).toBe(3);
 	});
 

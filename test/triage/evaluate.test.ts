@@ -125,7 +125,7 @@ describe('recommended command', () => {
 		const {recommended} = triageRecords(lock, {target: null});
 		expect(recommended).toMatchObject({id: 'rollback', command: null});
 		expect(formatNeeds(recommended?.needs)).toMatchInlineSnapshot(
-			`"access to the cluster these records came from; then run: helm-triage rollback web 1"`,
+			`"access to the cluster these records came from; then run: helm-triage rollback web 1 --namespace=shop"`,
 		);
 	});
 

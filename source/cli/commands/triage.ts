@@ -4,7 +4,10 @@ import {explainLogFile} from '../../explain/collect.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
+import {mapSteps, type TaskUpdate} from '../../shared/progress.ts';
 import type {ExitCode, Result} from '../../shared/result.ts';
+import {safeLiteral, safeText, splitSafeLines} from '../../shared/safe-text.ts';
+import type {TriagedRelease} from '../../triage/pipeline.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {hasPods, type TriageTarget} from '../../triage/target/resolve.ts';
 import {describeTarget, findManager, triageResource} from '../../triage/target/workload.ts';
@@ -12,8 +15,9 @@ import type {LogFacts, Triage} from '../../triage/types.ts';
 import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatTriage, serializeTriage} from '../output/findings.ts';
+import {joinLines} from '../output/layout.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
-import {formatTriageSummary} from '../output/triage-summary.ts';
+import {formatRest, formatTriageSummary, formatUnplanned} from '../output/triage-summary.ts';
 import {resolveReleaseArgument, revisionFlag, type ReleaseArgument} from '../parse/arguments.ts';
 import {mayNameResource, readReleaseOrOwner} from '../target.ts';
 import {showReleasePart} from './show.ts';
@@ -78,7 +82,16 @@ export const readTriageLog = async (
 
 const needsAttention = ({findings}: Triage): boolean => findings.some(({severity}) => severity !== 'info');
 
-type Diagnosis = {readonly result: Triage; readonly target: TriageTarget | null; readonly isRelease: boolean};
+type Diagnosis = {
+	readonly result: Triage;
+	readonly target: TriageTarget | null;
+	readonly isRelease: boolean;
+	/** The first evaluation, if its headline and evidence are on the screen already. */
+	readonly printed?: Triage | undefined;
+};
+
+const diagnoseEarly: typeof diagnoseRelease = (session, query, signal) =>
+	diagnoseRelease(session, {...query, yieldsUnplanned: true}, signal);
 
 const diagnose = async (
 	session: Session,
@@ -86,20 +99,33 @@ const diagnose = async (
 	log: LogFacts | null,
 	context: CommandContext,
 ): Promise<Diagnosis> => {
-	const {output, signal} = context;
+	const {output, flags, format, signal} = context;
+	// Piped output has only the final diagnosis.
+	const isWatched = output.isTerminal && format === 'text' && !flags.isSet('full');
+	let printed: Triage | undefined;
+	const printEarly = (step: TaskUpdate<TriagedRelease>): TaskUpdate<TriagedRelease> => {
+		// A render may still find a problem, so good news has to wait.
+		if (step.kind === 'partial' && printed === undefined && needsAttention(step.value.triage)) {
+			printed = step.value.triage;
+			output.print(safeText`${formatUnplanned(printed, {output, notes: session.config.runbook})}\n\n`);
+		}
+
+		return step;
+	};
+
 	const {target, found, denial} = unwrap(
-		await readReleaseOrOwner(session, release, context, async ({namespace, name}) =>
-			output.drain(
-				triageAndWatchLock(
-					session,
-					{namespace, name, live: true, log, watchFor: session.watchFor ?? 0},
-					signal,
-					diagnoseRelease,
-				),
-			),
-		),
+		await readReleaseOrOwner(session, release, context, async named => {
+			const {namespace, name} = named;
+			const query = {namespace, name, live: true, log, watchFor: session.watchFor ?? 0};
+			// The diagnosis of a resource's release may give way to that of the resource.
+			return output.drain(
+				isWatched && release.ok && named === release.value
+					? mapSteps(triageAndWatchLock(session, query, signal, diagnoseEarly), printEarly)
+					: triageAndWatchLock(session, query, signal, diagnoseRelease),
+			);
+		}),
 	);
-	const ofRelease = found && {result: found.triage, target, isRelease: true};
+	const ofRelease = found && {result: found.triage, target, isRelease: true, printed};
 	const workload = target?.objects.findLast(object => hasPods(object));
 	if (ofRelease !== null && (workload === undefined || needsAttention(ofRelease.result))) {
 		return ofRelease;
@@ -136,7 +162,7 @@ const formatResourceVerdict = ({release, live, unproven, unknown}: Triage): stri
 	].join('\n');
 
 const printDiagnosis = (
-	{result, target, isRelease}: Diagnosis,
+	{result, target, isRelease, printed}: Diagnosis,
 	notes: TeamNotes,
 	{output, flags, format}: CommandContext,
 ): void => {
@@ -149,16 +175,16 @@ const printDiagnosis = (
 		return;
 	}
 
-	if (target !== null) {
-		output.print(output.text(`${describeTarget(target)}\n\n`));
+	const preface = target === null ? [] : [...splitSafeLines(output.text(describeTarget(target))), safeLiteral('')];
+	if (!isRelease && !needsAttention(result)) {
+		output.print(joinLines([...preface, output.text(formatResourceVerdict(result))]));
+	} else if (flags.isSet('full')) {
+		output.print(joinLines([...preface, formatTriage(result, output, notes)]));
+	} else if (printed === undefined) {
+		output.print(formatTriageSummary(result, {output, notes, preface}));
+	} else {
+		output.print(formatRest(printed, result, {output, notes}));
 	}
-
-	const formatFindings = flags.isSet('full') ? formatTriage : formatTriageSummary;
-	output.print(
-		isRelease || needsAttention(result)
-			? formatFindings(result, output, notes)
-			: output.text(formatResourceVerdict(result)),
-	);
 };
 
 const runTriage = async (release: Result<ReleaseArgument>, context: CommandContext): Promise<ExitCode> => {

@@ -139,7 +139,8 @@ async function finish(
 	report(context, `\n${state}`);
 	// After a failed deploy, a verdict of "healthy" would be about another revision.
 	if (current !== null && (!hasFailed || listProblems(current).length > 0)) {
-		printLines(context, formatTriageSummary(current, {...context.output, color: false}, session.config.runbook));
+		const output = {...context.output, color: false};
+		printLines(context, formatTriageSummary(current, {output, notes: session.config.runbook}));
 	}
 
 	// The diagnosis comes last, where a reader of the pipeline's log starts.

@@ -3,9 +3,9 @@ import {joinSafeText, safeLiteral, safeText, type SafeText} from '../../shared/s
 import {fitToWidth, wrapText} from '../../shared/text-layout.ts';
 import {formatApiTimestamp} from '../../shared/time.ts';
 import type {Row} from '../../triage/render/rows.ts';
-import type {Change, ReleaseEvidence, ResourceReference} from '../../triage/types.ts';
+import type {Change, ReleaseEvidence, ResourceReference, TimelineEvent} from '../../triage/types.ts';
 import {formatChange} from '../../triage/changes.ts';
-import {colorize} from './color.ts';
+import {colorize, type Tone} from './color.ts';
 import type {SafeJson, Output} from './output.ts';
 import {getTextWidth} from './layout.ts';
 
@@ -15,14 +15,18 @@ const ageWidth = 6;
 /** Wraps one row, without its label. */
 export function formatRow({section, age, mark, text, emphasis, aside}: Row, output: Output): readonly SafeText[] {
 	const margin = Math.max(labelWidth, section.length + 1) + (age === undefined ? 0 : ageWidth);
+	const isBlamed = output.color && mark === 'blamed';
+	const style = (part: string | undefined, tone: Tone): readonly SafeText[] =>
+		part === undefined ? [] : [colorize(output.text(part), output.color ? tone : 'plain')];
 	// Redacted together, a flag at the end of one part would make a secret of the next.
-	const parts = [mark === 'failure' ? '✖' : undefined, text, emphasis, aside].filter(part => part !== undefined);
-	const whole = joinSafeText(
-		parts.map(part => output.text(part)),
-		safeLiteral(' '),
-	);
-	const lines = wrapText(whole, getTextWidth(output) - margin).map(line =>
-		output.color && mark === 'blamed' ? colorize(line, 'attention') : line,
+	const parts = [
+		...style(mark === 'failure' ? '✖' : undefined, 'bad'),
+		...style(text, isBlamed ? 'strong' : 'plain'),
+		...style(emphasis, isBlamed ? 'highlight' : 'plain'),
+		...style(aside, 'quiet'),
+	];
+	const lines = wrapText(joinSafeText(parts, safeLiteral(' ')), getTextWidth(output) - margin).map(line =>
+		isBlamed ? colorize(line, 'attention') : line,
 	);
 	return age === undefined
 		? lines
@@ -61,6 +65,20 @@ export const serializeChange = (change: Change, output: Output): Record<string, 
 	reason: output.text(change.reason === '' ? null : (change.reason ?? null)),
 });
 
+export const serializeEvent = (
+	{time, source, release, revision, title, notes, changes, omitted}: TimelineEvent,
+	output: Output,
+): SafeJson => ({
+	time: output.name(formatApiTimestamp(time)),
+	source: safeLiteral(source),
+	release: release && {namespace: output.name(release.namespace), name: output.name(release.name)},
+	revision,
+	title: output.text(title),
+	notes: notes.map(note => output.text(note)),
+	changes: changes.map(change => ({...serializeChange(change, output), blamed: change.isBlamed})),
+	omitted,
+});
+
 export function serializeEvidence(
 	{failing, log, omittedLog, timeline, settings, missing}: ReleaseEvidence,
 	output: Output,
@@ -83,16 +101,7 @@ export function serializeEvidence(
 			lastTime: toTime(group.lastTime),
 		})),
 		omittedLog,
-		timeline: timeline.map(({time, source, release, revision, title, notes, changes, omitted}) => ({
-			time: toTime(time),
-			source: safeLiteral(source),
-			release: release && {namespace: output.name(release.namespace), name: output.name(release.name)},
-			revision,
-			title: output.text(title),
-			notes: notes.map(note => output.text(note)),
-			changes: changes.map(change => ({...serializeChange(change, output), blamed: change.isBlamed})),
-			omitted,
-		})),
+		timeline: timeline.map(event => serializeEvent(event, output)),
 		settings: settings.map(({topic, resource, summary, isMismatch}) => ({
 			topic: safeLiteral(topic),
 			resource: serializeResource(resource, output),

@@ -1,4 +1,5 @@
 import type {TeamNote, TeamNotes} from '../../config/types.ts';
+import {formatStateName, stateStyles} from '../../health/release-state.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
@@ -9,13 +10,13 @@ import {
 	getHealthVerdict,
 	listFindingSections,
 	listOptions,
-	type OptionView,
 } from '../../triage/render/view.ts';
 import type {Finding, Option, Triage} from '../../triage/types.ts';
 import {colorize, sanitizeReleaseStatus, severityTones} from './color.ts';
 import {serializeLock, serializeVerdict} from './history.ts';
 import {formatReleaseReference, serializeReleaseReference} from './json.ts';
 import {wrapLine, joinLines, joinBlocks, getTextWidth, formatSection, type Lines} from './layout.ts';
+import {formatOptions, needsCluster} from './options.ts';
 import type {Output, SafeJson} from './output.ts';
 import {countHiddenChanges, listRows} from '../../triage/render/rows.ts';
 import {formatRows, serializeChange, serializeEvidence, serializeResource} from './evidence.ts';
@@ -166,13 +167,17 @@ const serializeTriageOption = (
 	guess: isGuess,
 });
 
-/** Puts the release above the blocks, and blank lines between them. */
-export function formatBlocks({release}: Triage, blocks: readonly Lines[], output: Output): SafeText {
+const stateMarks = {down: '✖ ', degraded: '✖ ', blocked: '▲ ', 'at-risk': '▲ ', unknown: '', working: ''} as const;
+
+/** Example: `payments/fraud, revision 4: ✖ down`. */
+export function formatHeader({release, state}: Triage, output: Output): SafeText {
 	const name = formatReleaseReference(release, output);
-	return joinBlocks(
-		[release.revision === null ? name : safeText`${name}, latest revision ${release.revision}`],
-		...blocks,
-	);
+	const label = output.line(stateMarks[state.name] + formatStateName(state.name));
+	const {tone} = stateStyles[state.name];
+	const styled = output.color ? colorize(label, tone === 'fine' ? 'good' : tone) : label;
+	return release.revision === null
+		? safeText`${name}: ${styled}`
+		: safeText`${name}, revision ${release.revision}: ${styled}`;
 }
 
 export function formatHealth(triage: Triage, output: Output): Lines {
@@ -181,7 +186,7 @@ export function formatHealth(triage: Triage, output: Output): Lines {
 	return verdict === null ? [] : [`${verdict}${basis}.`, ...triage.unproven].flatMap(line => wrapLine(line, output));
 }
 
-export function formatFindingHeading({row, severity, confidence, title}: Finding, output: Output): Lines {
+function formatFindingHeading({row, severity, confidence, title}: Finding, output: Output): Lines {
 	const heading = safeText`${output.text(title)} (${safeLiteral(severity)}, ${safeLiteral(confidenceLabels[confidence])}, ${output.name(row)})`;
 	return wrapText(heading, getTextWidth(output)).map(line =>
 		output.color ? colorize(line, severityTones[severity]) : line,
@@ -197,22 +202,6 @@ export const formatFindingTeamNote = (
 	return note === undefined ? [] : [formatTeamNote(note, output, getTextWidth(output))];
 };
 
-/** Commands are never wrapped, so they can be pasted. */
-export function formatOptions(
-	options: readonly OptionView[],
-	describe: (option: Option, index: number) => readonly string[],
-	output: Output,
-): Lines {
-	const lines = options.flatMap((option, index) => [
-		...wrapLine(option.heading, output, 4),
-		...indentLines([
-			...(option.command === null ? [] : [output.command(option.command)]),
-			...describe(option, index).flatMap(text => wrapLine(text, output, 4)),
-		]),
-	]);
-	return lines.length === 0 ? [] : [safeLiteral('Options'), ...indentLines(lines)];
-}
-
 const describeInFull = ({needs, effect, undo}: Option): readonly string[] => [
 	...(needs.length === 0 ? [] : [`requires: ${formatNeeds(needs)}`]),
 	effect,
@@ -220,7 +209,7 @@ const describeInFull = ({needs, effect, undo}: Option): readonly string[] => [
 ];
 
 /** If nothing visible fails, the rollback of the last upgrade is offered but not recommended. */
-export function formatLastUpgrade({lastUpgrade}: Triage, output: Output): Lines {
+function formatLastUpgrade({lastUpgrade}: Triage, output: Output): Lines {
 	const options = listOptions({options: lastUpgrade?.rollback ? [lastUpgrade.rollback] : [], recommended: null});
 	return formatOptions(options, option => describeInFull(option).slice(0, -1), output);
 }
@@ -239,16 +228,15 @@ export function formatTriage(triage: Triage, output: Output, notes: TeamNotes): 
 		...formatSection('Avoid', finding.avoid, output),
 		...formatFindingTeamNote(finding, notes, output),
 	]);
-	return formatBlocks(
-		triage,
-		[
-			formatHealth(triage, output),
-			...findings,
-			formatRows(countHiddenChanges(listRows(triage, triage.findings[0], true)), output),
-			formatLastUpgrade(triage, output),
-			formatSection('Revisions compared with live state', formatRevisionMatches(triage.match), output),
-			formatSection('Rollback target', formatRollbackTarget(triage), output),
-		],
-		output,
+	const options = [...triage.findings.flatMap(finding => finding.options), triage.lastUpgrade?.rollback ?? []].flat();
+	return joinBlocks(
+		[formatHeader(triage, output)],
+		formatHealth(triage, output),
+		...findings,
+		formatRows(countHiddenChanges(listRows(triage, triage.findings[0], true)), output),
+		formatLastUpgrade(triage, output),
+		formatSection('Revisions compared with live state', formatRevisionMatches(triage.match), output),
+		formatSection('Rollback target', formatRollbackTarget(triage), output),
+		needsCluster(options) ? wrapLine('Commands need the cluster that these files came from.', output) : [],
 	);
 }

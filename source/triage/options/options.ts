@@ -19,23 +19,19 @@ import {
 import {recommendRevision} from '../../release/history/rollback-target.ts';
 import type {Revision} from '../../release/history/types.ts';
 import {findStartedHooks, formatHookNames} from '../facts/hook-runs.ts';
-import type {Prerequisite} from '../prerequisites.ts';
+import {clusterAccess, type Prerequisite} from '../prerequisites.ts';
 import {formatArguments, getCommandName, type OptionRequest, type RepairArguments} from '../request.ts';
 import type {Facts, Option, Risk} from '../types.ts';
 
 export type OptionCommand = Pick<Option, 'command' | 'helmCommand' | 'needs' | 'request'>;
 
 /** Offline input has no cluster, so access to it becomes a prerequisite. */
-function formatCommand(
-	{target}: Facts,
-	parts: readonly string[],
-	invalidName: string | null = null,
-): OptionCommand {
+function formatCommand({target}: Facts, parts: readonly string[], invalidName: string | null = null): OptionCommand {
 	const error =
 		invalidName ?? (parts.some(part => hasControlCharacters(part)) ? 'one contains a control character' : null);
 	if (target === null) {
 		const next = error === null ? [{kind: 'run', command: quoteCommand(parts)} as const] : [];
-		return {command: null, needs: ['access to the cluster these records came from', ...next]};
+		return {command: null, needs: [clusterAccess, ...next]};
 	}
 
 	return error === null
@@ -192,7 +188,7 @@ export function buildTriageCommand(facts: Facts, request: OptionRequest): Option
 	const flags = [
 		...(other ? [] : listLockFlags(facts)),
 		...(target === null ? [] : connectionFlags),
-		...(target === null && !other ? [] : [`--namespace=${namespace}`]),
+		...(target === null && !other && facts.release.namespace === null ? [] : [`--namespace=${namespace}`]),
 	];
 	return {
 		...formatCommand(

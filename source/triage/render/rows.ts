@@ -172,7 +172,7 @@ function getEventPriority({evidence: {timeline, now}, finding}: Scope, event: Ti
 		return recency < 2 && finding !== undefined ? 10 : Infinity;
 	}
 
-	const isBare = event.changes.length === 0 && event.source === 'revision';
+	const isBare = event.changes.length === 0 && (event.source === 'revision' || event.source === 'pod');
 	return 2.25 + Math.min(recency, 6) * 0.75 + 3 * Number(isBare && recency > 0);
 }
 
@@ -192,19 +192,26 @@ function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 	const {time, source, title, notes, changes, release} = event;
 	const priority = getEventPriority(scope, event);
 	const common = {section: 'Timeline', event, revision: release === null ? event.revision : null} as const;
-	const rows = changes.map(({parts, description, isBlamed, confidence, reason}, index): Row => {
+	// The fields of one edit were changed for one purpose, and are reverted together.
+	const isBlamedEdit = source === 'edit' && changes.some(({isBlamed}) => isBlamed);
+	const getDelay = (isBlamed: boolean, index: number): number =>
+		isBlamedEdit ? 1 + index * 0.4 : (isBlamed ? 1 : 2) + index * 0.75;
+	const isOneResource = changes.every(({resource}) => isSameResource(resource, changes[0]!.resource));
+	const rows = changes.map(({resource, parts, description, isBlamed, confidence, reason}, index): Row => {
+		const prefix = `${formatResource(resource)} `;
+		const isRepeated = index > 0 && isOneResource && parts?.subject.startsWith(prefix) === true;
 		const isCandidate = confidence === 'cannot-tell';
 		const note = scope.isFull && confidence !== 'certain' && reason;
 		const aside = [isBlamed && isCandidate && (index === 0 || scope.isFull) && 'a candidate', note].filter(Boolean);
 		return {
 			...common,
-			priority: priority + (index === 0 ? 0 : (isBlamed ? 1 : 2) + index * 0.75),
+			priority: priority + (index === 0 ? 0 : getDelay(isBlamed, index)),
 			age: '',
 			isChange: true,
 			...(isBlamed && {mark: 'blamed'}),
 			...(parts === undefined || scope.isFull
 				? {text: description}
-				: {text: parts.subject, emphasis: parts.transition}),
+				: {text: parts.subject.slice(isRepeated ? prefix.length : 0), emphasis: parts.transition}),
 			...(aside.length > 0 && {aside: `(${aside.join('; ')})`}),
 		};
 	});
@@ -248,7 +255,7 @@ function listFindingRows(scope: Scope): readonly Row[] {
 	const isCovered = ({kind, unready}: Finding['evidence'][number]): boolean =>
 		kind === 'status' ||
 		(kind === 'log' && evidence.log.length > 0) ||
-		(kind === 'match' && finding.cause !== undefined) ||
+		kind === 'match' ||
 		(unready !== undefined && evidence.failing.length > 0);
 	// The timeline has the blamed changes, unless they are to something that it does not cover.
 	const hasBlamed = evidence.timeline.some(({changes}) => changes.some(({isBlamed}) => isBlamed));
@@ -278,9 +285,10 @@ function listFindingRows(scope: Scope): readonly Row[] {
 
 function listUncheckedRows({unknown}: Triage, {finding, evidence, isFull}: Scope): readonly Row[] {
 	const texts = [
-		...[...unknown, ...(isFull ? evidence.missing.filter(({verb}) => verb === null) : [])].map(({what, verb}) =>
-			verb === null ? what : `${what} (${verb})`,
-		),
+		...(isFull
+			? [...unknown, ...evidence.missing.filter(({verb}) => verb === null)]
+			: unknown.filter(({isImplied}) => !isImplied)
+		).map(({what, verb}) => (verb === null ? what : `${what} (${verb})`)),
 		...(isFull ? [] : (finding?.evidence ?? []).filter(({seen}) => !seen).map(({what}) => what)),
 	];
 	return texts.map((text, index) => ({section: 'Not checked', priority: index === 0 ? 2.5 : 5 + index, text}));

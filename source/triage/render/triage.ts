@@ -37,9 +37,10 @@ const countLiveResources = ({drift}: Facts): Triage['live'] => {
 export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], check?: Preflight): Triage {
 	const findings = diagnoses.map(diagnosis => renderFinding(facts, diagnosis, diagnoses));
 	const [first] = findings;
+	const offline = facts.target === null && ({isImplied: true} as const);
 	const unknown = [
 		...[...(check?.values() ?? [])].flatMap(({action, unchecked}) =>
-			unchecked === null ? [] : [{what: `${action} preflight: ${unchecked}`, verb: null}],
+			unchecked === null ? [] : [{what: `${action} preflight: ${unchecked}`, verb: null, ...offline}],
 		),
 		...listUncheckedItems(facts),
 		...subjects.flatMap(({listUnchecked}) => listUnchecked?.(facts) ?? []),
