@@ -25,8 +25,6 @@ export function findWorstVerdict(verdicts: readonly Verdict[]): Verdict {
 }
 
 /** Example: `failing: OOMKilled`. */
-export const formatVerdict = ({status, reason}: Verdict): string => (reason === '' ? status : `${status}: ${reason}`);
-
 /**
  * What is known about whether a revision worked, whatever Helm recorded. `current` is the verdict on the release, which
  * applies to its latest revision. Earlier revisions have only what the local journal remembers.

@@ -1,5 +1,5 @@
-import type {ChangePhrase} from '../diff/revision-changes.ts';
-import {listAt} from '../kubernetes/fields.ts';
+import {describeRevisionChanges, type ChangePhrase} from '../diff/revision-changes.ts';
+import type {Redactor} from '../redact/types.ts';
 import {buildHistory} from '../release/history/build.ts';
 import {isPending, isUninstallStatus} from '../release/history/status.ts';
 import {groupRecordsByRelease} from '../release/history/summaries.ts';
@@ -9,14 +9,13 @@ import {formatReleaseName, mapWithProgress} from '../scan/shared-reads.ts';
 import type {ReleaseQuery} from '../session/find-release.ts';
 import {readRecords} from '../session/load-history.ts';
 import type {Session} from '../session/types.ts';
-import {getStringField} from '../shared/json.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {parseTimestamp} from '../shared/time.ts';
+import {triage} from '../triage/evaluate.ts';
+import {getTimeline} from '../triage/evidence/timeline.ts';
 import {collectReleaseFacts} from '../triage/pipeline.ts';
-import {getWorkloads} from '../triage/facts/workloads.ts';
-import type {Facts} from '../triage/types.ts';
-import {describeOutcome, listChanges} from './summary.ts';
+import type {Facts, TimelineEvent} from '../triage/types.ts';
 
 export type ChangesQuery = {
 	/** Null covers all namespaces. */
@@ -42,41 +41,76 @@ export type FleetChanges = TimeWindow & {
 	readonly anchor: string | null;
 	/** Newest first. */
 	readonly revisions: readonly RevisionChange[];
+	/** What else the timeline of the `around` release has in the window, newest first. */
+	readonly events: readonly TimelineEvent[];
 	readonly notChecked: readonly string[];
 };
 
-type Breakage = {readonly time: number; readonly event: string};
+const maxListedChanges = 20;
 
-/** Prefers the first of the latest failed revisions, because the others are retries. */
-function findBreakage(facts: Facts): Breakage | null {
-	const {revisions} = facts.history;
+/** Unlike the status, the outcome does not change when a later revision supersedes this one. */
+function describeOutcome({status, completed, abandoned, decodeError, record}: Revision): string {
+	if (decodeError !== null && record.decoded?.ok !== true) {
+		return 'unreadable';
+	}
+
+	if (isPending(status) && abandoned !== null) {
+		return 'interrupted';
+	}
+
+	if (status === 'superseded' && completed !== null) {
+		return completed ? 'succeeded' : 'failed';
+	}
+
+	return status === 'deployed' ? 'succeeded' : (status ?? 'unknown');
+}
+
+/** Says what a revision changed, or why that is unknown. */
+function listChanges(revision: Revision, previous: Revision | undefined, redactor: Redactor): readonly ChangePhrase[] {
+	const [before, after] = [previous?.record.decoded?.release, revision.record.decoded?.release];
+	if (!after) {
+		return [{text: `changes unknown: ${revision.decodeError?.message ?? 'the record cannot be read'}`}];
+	}
+
+	if (before) {
+		return describeRevisionChanges(before, after, redactor, maxListedChanges);
+	}
+
+	const chart = `chart ${after.chart.name ?? 'unnamed'} ${after.chart.version ?? 'unknown'}`;
+	return revision.revision === 1
+		? [{text: `first install of ${chart}`}]
+		: [{text: chart}, {text: 'no readable previous revision to compare'}];
+}
+
+/** Helm's success says nothing about the application, so text does not repeat the word. */
+export const formatOutcome = (outcome: string): string => (outcome === 'succeeded' ? 'deployed' : outcome);
+
+type Anchor = {readonly time: number; readonly event: string};
+
+/** Where the timeline marks the failure, or else at its latest revision, not counting retries and rollbacks. */
+function findAnchor(facts: Facts, timeline: readonly TimelineEvent[]): Anchor | null {
 	const name = formatReleaseName(facts.release);
-	const atRevision = (item: Revision | undefined, event: string): Breakage | null => {
-		const created = parseTimestamp(item?.created ?? null);
-		return item === undefined || created === null
-			? null
-			: {time: created + (item.took ?? 0) * 1000, event: `revision ${item.revision} of ${name} ${event}`};
-	};
-
-	const lastGood = revisions.findIndex(({status}) => status !== 'failed' && !isPending(status));
-	const failed = revisions.slice(0, lastGood === -1 ? undefined : lastGood).at(-1);
-	if (failed !== undefined) {
-		return atRevision(failed, failed.status === 'failed' ? 'failed' : 'started');
+	const onset = timeline.find(({source}) => source === 'failure');
+	if (onset !== undefined) {
+		return {time: onset.time!, event: `${name} was first seen to fail (${onset.title})`};
 	}
 
-	const unreadyTimes = getWorkloads(facts)
-		.filter(({health, isHook}) => !isHook && health.status !== 'ready')
-		.flatMap(({pods}) => pods ?? [])
-		.flatMap(pod => listAt(pod, 'status.conditions'))
-		.filter(({type, status}) => (type === 'Ready' || type === 'PodScheduled') && status === 'False')
-		.flatMap(condition => parseTimestamp(getStringField(condition, 'lastTransitionTime')) ?? []);
-	if (unreadyTimes.length > 0) {
-		return {time: Math.min(...unreadyTimes), event: `the first pod of ${name} became unready`};
+	const revisions = getTimeline(facts).flatMap(entry =>
+		entry.source === 'revision' && entry.release === null ? entry.revision.revision : [],
+	);
+	const hasFailed = (item: Revision | undefined): boolean =>
+		item !== undefined && (item.completed === false || item.status === 'failed' || isPending(item.status));
+	const last = revisions.slice(0, 2).findIndex(item => hasFailed(item));
+	const first =
+		last === -1 ? revisions[0] : revisions.find((_, index) => index >= last && !hasFailed(revisions[index + 1]));
+	const created = parseTimestamp(first?.created ?? null);
+	if (first === undefined || created === null) {
+		return null;
 	}
 
-	return revisions[1]?.completed === false
-		? atRevision(revisions[1], 'failed')
-		: atRevision(revisions[0], 'was written (no time of failure is known)');
+	const failure = isPending(first.status) ? 'started' : 'failed';
+	const outcome = last === -1 ? 'was written (no time of failure is known)' : failure;
+	return {time: created + (first.took ?? 0) * 1000, event: `revision ${first.revision} of ${name} ${outcome}`};
 }
 
 /** An uninstall rewrites the latest record instead of creating one. */
@@ -87,6 +121,12 @@ const getUninstallTime = ({status, record}: Revision): number | null =>
 
 const isInWindow = (time: number | null, {from, to}: TimeWindow): time is number =>
 	time !== null && time >= from && time <= to;
+
+/** A deletion has no time, and a blamed edit can be a moment later than the first error. */
+const isOtherChange = ({source, time, changes}: TimelineEvent, window: TimeWindow): boolean =>
+	source !== 'revision' &&
+	source !== 'failure' &&
+	(time === null || isInWindow(time, window) || changes.some(({isBlamed}) => isBlamed));
 
 /** Records in saved files may have their times only in the body. */
 const mayMatch = (revision: Revision, window: TimeWindow): boolean =>
@@ -153,8 +193,9 @@ export async function* listFleetChanges(
 		return broken;
 	}
 
-	const breakage = broken && findBreakage(broken.value.facts);
-	if (around !== null && breakage === null) {
+	const timeline = broken === null ? [] : triage(broken.value.facts).evidence.timeline;
+	const anchor = broken && findAnchor(broken.value.facts, timeline);
+	if (around !== null && anchor === null) {
 		return fail(
 			'not-found',
 			`Release ${around.name} has no revision with a timestamp.`,
@@ -167,8 +208,8 @@ export async function* listFleetChanges(
 		return listing;
 	}
 
-	const to = breakage?.time ?? listing.value.serverTime ?? session.clock.now();
-	const window = {from: Math.max(0, to - since * 1000), to: breakage === null ? Infinity : to};
+	const to = anchor?.time ?? listing.value.serverTime ?? session.clock.now();
+	const window = {from: Math.max(0, to - since * 1000), to: anchor === null ? Infinity : to};
 	const histories = groupRecordsByRelease(listing.value.objects.map(object => ({object, decoded: null})))
 		.map(({records, ...release}) => buildHistory({...release, revision: null}, records))
 		.filter(({revisions}) => revisions.some(revision => mayMatch(revision, window)));
@@ -182,8 +223,9 @@ export async function* listFleetChanges(
 		ok({
 			from: window.from,
 			to,
-			anchor: breakage?.event ?? null,
+			anchor: anchor?.event ?? null,
 			revisions: releases.flatMap(({revisions}) => revisions).toSorted((a, b) => b.time - a.time),
+			events: timeline.filter(event => isOtherChange(event, window)).toReversed(),
 			notChecked: [
 				...listing.value.readErrors.map(({message}) => message),
 				...releases.flatMap(({notChecked}) => notChecked),

@@ -24,7 +24,8 @@ import {
 	type IncidentReport,
 	type ReportedAction,
 } from './report.ts';
-import {buildTimeline, compareStates, listPreventionTasks, summarizeIncident} from './summary.ts';
+import {compareStates, listPreventionTasks, summarizeIncident} from './summary.ts';
+import {listReportedEvents} from './timeline.ts';
 
 /** Older actions are only counted. */
 const maxReportedActions = 10;
@@ -143,8 +144,9 @@ export async function* createReleaseReport(
 	const current = read.ok && diagnosis !== null ? {...read.value, triage: diagnosis.value} : null;
 	const currentDiagnosis =
 		current === null ? {...notInstalledDiagnosis, time} : toSavedDiagnosis(current.triage, time);
-	const incident = {current, earlier: earlier.value, now: currentDiagnosis, actions, redactor: session.redactor};
+	const incident = {current, earlier: earlier.value, now: currentDiagnosis, actions};
 	const summary = summarizeIncident(incident);
+	const triage = current?.triage ?? null;
 	return ok({
 		release: history.release,
 		cluster: {context: session.location.context, server: session.location.server},
@@ -154,10 +156,12 @@ export async function* createReleaseReport(
 		after: toReportedRevisions(history),
 		left: [
 			...listFollowUpTasks(currentDiagnosis, read.ok ? read.value.facts.owners : [], actions),
-			...listPreventionTasks(summary, actions),
+			...listPreventionTasks(summary, actions, triage),
 		],
 		summary,
-		timeline: buildTimeline(incident),
+		timeline: listReportedEvents(incident),
+		current: triage,
+		earlier: earlier.value?.triage ?? null,
 		comparison: earlier.value === null ? null : compareStates(earlier.value, current),
 	});
 }

@@ -1,9 +1,12 @@
 import {formatAuditResult} from '../audit/entries.ts';
 import {formatActionScope} from '../audit/scope.ts';
+import {formatStateName} from '../health/release-state.ts';
 import type {Redactor} from '../redact/types.ts';
 import {capitalize, formatCount} from '../shared/format.ts';
 import {createMarkdownWriter, type MarkdownWriter} from '../shared/markdown.ts';
 import type {SafeText} from '../shared/safe-text.ts';
+import {listEvidenceSections} from '../triage/render/sections.ts';
+import {listProblems} from '../triage/verdict.ts';
 import {
 	listOutcomeDetails,
 	type IncidentReport,
@@ -12,21 +15,38 @@ import {
 	type ReportedRevision,
 } from './report.ts';
 
-function writeProblem(page: MarkdownWriter, summary: IncidentSummary): void {
-	const {impact, cause, confidence, evidence, otherFindings, trigger, latestChange} = summary;
-	page.heading(2, 'Impact');
-	page.paragraph(impact);
-	page.heading(2, 'Cause');
-	page.paragraph(cause);
-	page.paragraph(`Confidence: ${confidence?.replace('-', ' ')}. Evidence:`);
-	page.list(evidence);
+function formatTitle({release, summary, current, now}: IncidentReport): string {
+	const name = [release.namespace, release.name].filter(part => part !== null).join('/');
+	const state = summary.status === 'ongoing' && current !== null ? ` is ${formatStateName(current.state.name)}` : '';
+	return `${name}${state} (${summary.status}, ${now.time.slice(0, 16).replace('T', ' ')} UTC)`;
+}
+
+function writeProblem(page: MarkdownWriter, {problem, impact, trigger, otherFindings}: IncidentSummary): void {
+	if (problem === null) {
+		return;
+	}
+
+	page.paragraph(`${problem} ${impact}`);
+	page.paragraph(trigger.length === 0 ? 'No change was linked to the problem.' : 'Suspected changes:');
+	page.list(trigger);
 	page.paragraph(otherFindings.length > 0 ? 'Also found:' : null);
 	page.list(otherFindings);
-	page.heading(2, 'Triggering change');
-	page.list(trigger);
-	if (trigger.length === 0) {
-		page.paragraph(`No change was linked to the problem.${latestChange === null ? '' : ' The latest one was:'}`);
-		page.list(latestChange === null ? [] : [latestChange]);
+}
+
+/** A fix leaves only the evidence in the snapshot, or the lines that were saved before the first action. */
+function writeEvidence(page: MarkdownWriter, {summary, current, earlier}: IncidentReport): void {
+	const isFromSnapshot = earlier !== null && listProblems(earlier).length > 0;
+	const source = isFromSnapshot ? earlier : current;
+	const finding = source?.findings[0];
+	if (summary.problem !== null && finding?.title !== summary.problem && summary.evidence.length > 0) {
+		page.heading(2, 'Evidence before the response');
+		page.list(summary.evidence);
+	}
+
+	const labels = ['Evidence', 'Failing', 'Log', 'Settings', 'Beside'] as const;
+	for (const {label, lines} of source === null ? [] : listEvidenceSections(source, finding, labels)) {
+		page.heading(2, isFromSnapshot ? `${label} (in the snapshot)` : label);
+		page.list(lines);
 	}
 }
 
@@ -96,28 +116,32 @@ function writeHistory(page: MarkdownWriter, title: string, revisions: readonly R
 
 /** Writes the incident for a reader who was not there, with the conclusion first. */
 export function formatReportMarkdown(report: IncidentReport, {text}: Pick<Redactor, 'text'>): SafeText {
-	const {release, cluster, summary, timeline, comparison, now, left: followUps} = report;
+	const {cluster, summary, timeline, comparison, now, left: followUps} = report;
 	const actions = report.acts.slice(report.acts.length - summary.actionCount);
 	const earlierCount = report.older + report.acts.length - actions.length;
 	const page = createMarkdownWriter(text);
-	page.heading(1, [release.namespace, release.name].filter(part => part !== null).join('/'));
-	page.paragraph(summary.problem);
-	page.list([
-		`Status: ${summary.status} as of ${now.time}`,
-		`Cluster: ${[cluster.context, cluster.server].filter(part => part !== null).join(', ') || 'unknown'}`,
-	]);
-	if (summary.problem !== null) {
-		writeProblem(page, summary);
-	}
-
-	page.heading(2, 'Timeline');
+	page.heading(1, formatTitle(report));
+	writeProblem(page, summary);
+	page.paragraph(summary.status === 'ongoing' && summary.problem === now.findings[0]?.title ? null : summary.result);
 	page.table(
 		['Time (UTC)', 'Event'],
 		timeline.map(({time, event}) => [time, event]),
 	);
-	page.paragraph(timeline.length === 0 ? 'No times were recorded.' : null);
-	page.heading(2, 'Response');
-	page.paragraph(actions.length === 0 ? 'The journal has no helm-triage actions for this incident.' : null);
+	for (const {what, command} of followUps) {
+		page.task(what);
+		page.commands(command === null ? [] : [command]);
+	}
+
+	writeEvidence(page, report);
+	if (summary.notChecked.length > 0) {
+		page.heading(2, 'Not checked');
+		page.list(summary.notChecked);
+	}
+
+	if (actions.length > 0) {
+		page.heading(2, 'Response');
+	}
+
 	for (const action of actions) {
 		writeAction(page, action);
 	}
@@ -125,9 +149,6 @@ export function formatReportMarkdown(report: IncidentReport, {text}: Pick<Redact
 	page.paragraph(
 		earlierCount === 0 ? null : `helm-triage history lists ${formatCount(earlierCount, 'earlier action')}.`,
 	);
-	page.heading(2, 'Result');
-	page.paragraph(summary.result);
-	page.list(summary.notChecked.map(item => `Not checked: ${item}`));
 	if (comparison !== null) {
 		page.heading(2, 'Before and after');
 		page.table(
@@ -136,14 +157,10 @@ export function formatReportMarkdown(report: IncidentReport, {text}: Pick<Redact
 		);
 	}
 
-	page.heading(2, 'Follow-ups');
-	page.paragraph(followUps.length === 0 ? 'No known follow-up tasks.' : null);
-	for (const {what, command} of followUps) {
-		page.task(what);
-		page.commands(command === null ? [] : [command]);
-	}
-
 	writeHistory(page, 'History before the response', actions[0]?.before ?? []);
 	writeHistory(page, 'Current history', report.after);
+	page.paragraph(
+		`Cluster: ${[cluster.context, cluster.server].filter(part => part !== null).join(', ') || 'unknown'}`,
+	);
 	return page.toText();
 }

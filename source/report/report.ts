@@ -3,6 +3,7 @@ import type {AuditEntry} from '../audit/entries.ts';
 import type {Verdict} from '../health/verdict.ts';
 import type {History, ReleaseReference} from '../release/history/types.ts';
 import {resumeInstructions, toolDisplayNames, type ExternalOwner} from '../triage/owners.ts';
+import type {Triage} from '../triage/types.ts';
 
 /** A revision in the report's before-and-after table. */
 export type ReportedRevision = {
@@ -46,7 +47,8 @@ export type IncidentSummary = {
 	readonly notChecked: readonly string[];
 };
 
-export type TimelineEvent = {readonly time: string; readonly event: string};
+/** `time` is null if none was recorded. */
+export type ReportedEvent = {readonly time: string | null; readonly event: string};
 
 export type ComparisonRow = {readonly field: string; readonly before: string | null; readonly after: string | null};
 
@@ -62,7 +64,11 @@ export type IncidentReport = {
 	readonly after: readonly ReportedRevision[];
 	readonly left: readonly FollowUpTask[];
 	readonly summary: IncidentSummary;
-	readonly timeline: readonly TimelineEvent[];
+	readonly timeline: readonly ReportedEvent[];
+	/** Triage now, or null if the release is not installed. */
+	readonly current: Triage | null;
+	/** Triage of the snapshot to compare with. */
+	readonly earlier: Triage | null;
 	readonly comparison: readonly ComparisonRow[] | null;
 };
 

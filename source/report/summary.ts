@@ -1,22 +1,18 @@
 import {toSavedDiagnosis, type SavedDiagnosis, type SavedFinding} from '../actions/plan/saved-plan.ts';
-import {commitReminder, formatAuditResult, overwriteReminder} from '../audit/entries.ts';
-import {formatPhrases, describeRevisionChanges, type ChangePhrase} from '../diff/revision-changes.ts';
+import {commitReminder, overwriteReminder} from '../audit/entries.ts';
 import {unknown, type Verdict} from '../health/verdict.ts';
-import type {Redactor} from '../redact/types.ts';
-import {isPending} from '../release/history/status.ts';
-import type {Revision} from '../release/history/types.ts';
 import {describeCurrentReleaseState} from '../session/journal.ts';
-import {formatApiTimestamp, parseTimestamp} from '../shared/time.ts';
-import {formatChange} from '../triage/changes.ts';
+import {formatApiTimestamp} from '../shared/time.ts';
 import type {TriagedRelease} from '../triage/pipeline.ts';
+import type {Triage} from '../triage/types.ts';
 import {
 	listOutcomeDetails,
 	type ComparisonRow,
 	type FollowUpTask,
 	type IncidentSummary,
 	type ReportedAction,
-	type TimelineEvent,
 } from './report.ts';
+import {formatEvent, mergeTimelines} from './timeline.ts';
 
 type IncidentFacts = {
 	/** Null if the release is not installed. */
@@ -25,53 +21,12 @@ type IncidentFacts = {
 	readonly earlier: TriagedRelease | null;
 	readonly now: SavedDiagnosis;
 	readonly actions: readonly ReportedAction[];
-	readonly redactor: Redactor;
 };
 
 const incidentGapMs = 24 * 60 * 60 * 1000;
-const maxTimelineRevisions = 10;
-const maxListedChanges = 20;
 
 const listProblems = (diagnosis: SavedDiagnosis | null): readonly SavedFinding[] =>
 	diagnosis?.findings.filter(({severity}) => severity !== 'info') ?? [];
-
-/** Unlike the status, the outcome does not change when a later revision supersedes this one. */
-export function describeOutcome({status, completed, abandoned, decodeError, record}: Revision): string {
-	if (decodeError !== null && record.decoded?.ok !== true) {
-		return 'unreadable';
-	}
-
-	if (isPending(status) && abandoned !== null) {
-		return 'interrupted';
-	}
-
-	if (status === 'superseded' && completed !== null) {
-		return completed ? 'succeeded' : 'failed';
-	}
-
-	return status === 'deployed' ? 'succeeded' : (status ?? 'unknown');
-}
-
-/** Says what a revision changed, or why that is unknown. */
-export function listChanges(
-	revision: Revision,
-	previous: Revision | undefined,
-	redactor: Redactor,
-): readonly ChangePhrase[] {
-	const [before, after] = [previous?.record.decoded?.release, revision.record.decoded?.release];
-	if (!after) {
-		return [{text: `changes unknown: ${revision.decodeError?.message ?? 'the record cannot be read'}`}];
-	}
-
-	if (before) {
-		return describeRevisionChanges(before, after, redactor, maxListedChanges);
-	}
-
-	const chart = `chart ${after.chart.name ?? 'unnamed'} ${after.chart.version ?? 'unknown'}`;
-	return revision.revision === 1
-		? [{text: `first install of ${chart}`}]
-		: [{text: chart}, {text: 'no readable previous revision to compare'}];
-}
 
 /** The latest revision when an action began. The journal has it even if the backup is gone. */
 const getStartRevision = (action: ReportedAction | undefined): number | null => action?.scope?.from ?? null;
@@ -131,18 +86,11 @@ function describeResult(facts: IncidentFacts, hadProblem: boolean): Pick<Inciden
 	};
 }
 
-/** Includes the revisions that were pruned or deleted since the snapshot. */
-const listRevisions = ({current, earlier}: IncidentFacts): readonly Revision[] =>
-	new Map([earlier, current].flatMap(state => state?.history.revisions ?? []).map(item => [item.revision, item]))
-		.values()
-		.toArray()
-		.toSorted((a, b) => (b.revision ?? 0) - (a.revision ?? 0));
-
-function describeRevision(facts: IncidentFacts, number: number | null | undefined): string | null {
-	const revisions = listRevisions(facts);
-	const index = revisions.findIndex(({revision}) => revision === number);
-	const changes = index === -1 ? [] : listChanges(revisions[index]!, revisions[index + 1], facts.redactor);
-	return changes.length === 0 ? null : `Revision ${number}: ${formatPhrases(changes)}`;
+function describeRevision({earlier, current}: IncidentFacts, number: number | null | undefined): string | null {
+	const event = mergeTimelines([earlier, current]).find(
+		({source, release, revision}) => source === 'revision' && release === null && revision === number,
+	);
+	return event === undefined ? null : formatEvent(event);
 }
 
 const getCurrentVerdict = ({current}: IncidentFacts): Verdict => current?.triage.observed ?? unknown('not installed');
@@ -175,66 +123,21 @@ export function summarizeIncident(facts: IncidentFacts): IncidentSummary {
 	};
 }
 
-export function buildTimeline(facts: IncidentFacts): readonly TimelineEvent[] {
-	const events: Array<{time: number; event: string}> = [];
-	const add = (timestamp: string | null, event: string): void => {
-		const time = parseTimestamp(timestamp);
-		if (time !== null) {
-			// Records have whole seconds, and must not sort before the action that created them.
-			events.push({time: Math.floor(time / 1000) * 1000, event});
-		}
-	};
-
-	const {actions, earlier, current, redactor} = facts;
-	const revisions = listRevisions(facts);
-	const addRevisions = (after: number, upTo: number): void => {
-		for (const [index, item] of [...revisions.slice(0, maxTimelineRevisions).entries()].toReversed()) {
-			if ((item.revision ?? 0) > after && (item.revision ?? 0) <= upTo) {
-				const changes = formatPhrases(listChanges(item, revisions[index + 1], redactor)) || 'no changes';
-				const writer = item.record.object.writers[0]?.manager ?? 'an unknown client';
-				add(
-					item.created,
-					`Revision ${item.revision ?? '?'} by ${writer} (${describeOutcome(item)}): ${changes}`,
-				);
-			}
-		}
-	};
-
-	let added = getStartRevision(actions[0]) ?? Infinity;
-	addRevisions(-1, added);
-	const manualEdits = [earlier, current]
-		.flatMap(state => state?.triage.findings ?? [])
-		.flatMap(({changes = []}) => changes.filter(({revision}) => revision === null));
-	for (const edit of new Map(manualEdits.map(item => [`${item.time} ${item.path}`, item])).values()) {
-		add(edit.time, formatChange(edit));
-	}
-
-	add(formatApiTimestamp(earlier?.serverTime ?? null), 'Snapshot taken');
-	for (const [index, entry] of actions.entries()) {
-		add(entry.began, `${entry.person ?? 'An unknown user'} started ${entry.action}`);
-		const upTo = Math.max(added, getStartRevision(actions[index + 1]) ?? Infinity);
-		addRevisions(added, upTo);
-		added = upTo;
-		add(entry.ended, `Result of ${entry.action}: ${formatAuditResult(entry)}`);
-		if (entry.recheck !== undefined) {
-			add(entry.recheck.time, entry.recheck.summary);
-		}
-	}
-
-	return events
-		.toSorted((a, b) => a.time - b.time)
-		.map(({time, event}) => ({time: formatApiTimestamp(time)!, event}));
-}
-
 /** A fix made in the cluster does not change the repository that the next deploy comes from. */
 export const listPreventionTasks = (
 	{trigger, actionCount}: IncidentSummary,
 	actions: readonly ReportedAction[],
+	current: Triage | null,
 ): readonly FollowUpTask[] => {
 	const recent = actions.slice(actions.length - actionCount);
 	const lastRevert = recent.findLastIndex(({action}) => ['rollback', 'uninstall'].includes(action));
+	const recommended = current?.recommended;
+	const fixes = [
+		...recent.map(({action}) => action),
+		...(recommended && !recommended.isGuess ? [recommended.id] : []),
+	];
 	return [
-		...(trigger.length > 0 && recent.some(({action}) => ['rollback', 'upgrade'].includes(action))
+		...(trigger.length > 0 && fixes.some(fix => ['rollback', 'upgrade'].includes(fix))
 			? [`Correct the change at its source, so that it is not applied again: ${trigger.join('; ')}`]
 			: []),
 		...recent

@@ -5,13 +5,15 @@ import {isPending} from '../release/history/status.ts';
 import type {Revision} from '../release/history/types.ts';
 import {getWorkloads, isSameResource} from '../triage/facts/workloads.ts';
 import {triage} from '../triage/evaluate.ts';
-import {describeChanges} from '../triage/render/view.ts';
+import {listEvidenceSections} from '../triage/render/sections.ts';
 import type {Facts, Finding, Triage} from '../triage/types.ts';
 
 /** Why a revision failed, as it was diagnosed while its pods existed. */
 export type CapturedFailure = {
 	readonly revision: number | null;
 	readonly finding: Finding & Required<Pick<Finding, 'cause'>>;
+	/** The diagnosis that the finding belongs to. */
+	readonly diagnosis: Triage;
 };
 
 export const isRunning = ({status}: Pick<Revision, 'status'>): boolean =>
@@ -24,16 +26,24 @@ export const isUndone = ([latest, previous]: readonly Revision[]): boolean =>
 	latest.status === 'uninstalled' ||
 	(previous !== undefined && isRollbackTo(getRollbackTarget(latest) ?? 0, latest));
 
-export function findFailure(facts: Facts, {findings}: Triage): CapturedFailure | null {
-	const found = findings.find(
+export function findFailure(facts: Facts, diagnosis: Triage): CapturedFailure | null {
+	const found = diagnosis.findings.find(
 		({cause, impact}) => cause !== undefined && impact?.level !== 'info' && impact?.level !== 'risk',
 	);
 	// Under a lock, triage adds evidence about the lock, and omits a first crash after which the container is up again.
 	const code = found?.cause?.code ?? 'recent-restart';
-	const finding = triage({...facts, lock: null}).findings.find(({cause}) => cause?.code === code) ?? found;
-	return finding?.cause === undefined
-		? null
-		: {revision: facts.history.helmView.last, finding: {...finding, cause: finding.cause}};
+	const unlocked = triage({...facts, lock: null});
+	const match = unlocked.findings.find(({cause}) => cause?.code === code);
+	const finding = match ?? found;
+	if (finding?.cause === undefined) {
+		return null;
+	}
+
+	return {
+		revision: facts.history.helmView.last,
+		finding: {...finding, cause: finding.cause},
+		diagnosis: match === undefined ? diagnosis : unlocked,
+	};
 }
 
 /** A diagnosis loses its log when the pod is deleted. */
@@ -59,21 +69,17 @@ export function selectFailure(
 	return workload?.health.status === 'ready' ? found : kept;
 }
 
-const maxEvidenceItems = 8;
+export const evidenceLabels = ['Evidence', 'Failing', 'Log', 'Timeline', 'Settings', 'Beside'] as const;
 
-export const listFindingDetails = (finding: Finding): readonly string[] => [
-	...describeChanges(finding).map(change => `Changed: ${change}`),
+export function describeFailure({finding, diagnosis}: CapturedFailure): readonly string[] {
 	// Evidence about a record only says that Helm is running.
-	...finding.evidence
-		.filter(({seen, revision}) => seen && revision === null)
-		.slice(0, maxEvidenceItems)
-		.map(({what}) => what),
-];
-
-export const describeFailure = ({finding}: CapturedFailure): readonly string[] => [
-	`${finding.cause.summary}.`,
-	...listFindingDetails(finding),
-];
+	const evidence = finding.evidence.filter(({revision}) => revision === null);
+	const sections = listEvidenceSections(diagnosis, {...finding, evidence}, evidenceLabels);
+	return [
+		`${finding.cause.summary}.`,
+		...sections.flatMap(({label, lines}) => lines.map(line => `${label}: ${line}`)),
+	];
+}
 
 export const formatRevisionState = ({revision, status, description}: Revision): string =>
 	`revision ${revision}: ${status}${description === null ? '' : ` (${description.split('\n', 1)[0]!})`}`;

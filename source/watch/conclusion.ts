@@ -1,21 +1,15 @@
 import {diagnoseRelease} from '../actions/diagnose.ts';
-import {formatVerdict} from '../health/verdict.ts';
+import {formatStateName} from '../health/release-state.ts';
 import type {Session} from '../session/types.ts';
 import {createMarkdownWriter} from '../shared/markdown.ts';
 import {drainSteps} from '../shared/progress.ts';
 import {fail, type AppError, type Result} from '../shared/result.ts';
 import type {SafeText} from '../shared/safe-text.ts';
 import type {TriagedRelease} from '../triage/pipeline.ts';
+import {listEvidenceSections} from '../triage/render/sections.ts';
 import type {Triage} from '../triage/types.ts';
 import {listProblems} from '../triage/verdict.ts';
-import {
-	describeFailure,
-	findFailure,
-	formatRevisionState,
-	isUndone,
-	listFindingDetails,
-	rateEvidence,
-} from './attempt.ts';
+import {describeFailure, evidenceLabels, findFailure, formatRevisionState, isUndone, rateEvidence} from './attempt.ts';
 import type {ReleaseFollower} from './follow.ts';
 import type {Section} from './hook-logs.ts';
 import {describeUnreadyPods} from './unready-pods.ts';
@@ -48,7 +42,8 @@ function describeState(
 		latest === undefined
 			? `No new revision of ${name} was seen`
 			: `${name} is now at ${formatRevisionState(latest)}`;
-	return `${revision}. Current status: ${formatVerdict(current.value.triage.observed)}.`;
+	const {state} = current.value.triage;
+	return `${revision}. Current status: ${formatStateName(state.name)}${state.problem && ` (${state.problem})`}.`;
 }
 
 /** The earlier diagnosis, if the current one knows less. */
@@ -133,12 +128,14 @@ export function formatConclusionMarkdown(
 	if (current !== null) {
 		const {findings, recommended, unproven, unknown} = current;
 		page.heading(3, 'Current diagnosis');
-		page.paragraph(findings.length === 0 ? 'No findings.' : null);
-		for (const finding of findings) {
-			page.paragraph(finding.title);
-			page.list(listFindingDetails(finding));
+		page.paragraph(findings[0]?.title ?? 'No findings.');
+		for (const {label, lines} of listEvidenceSections(current, findings[0], evidenceLabels)) {
+			page.heading(4, label);
+			page.list(lines);
 		}
 
+		page.paragraph(findings.length > 1 ? 'Also found:' : null);
+		page.list(findings.slice(1).map(finding => finding.title));
 		page.paragraph(recommended && `Recommended: ${recommended.title}`);
 		page.commands(typeof recommended?.command === 'string' ? [recommended.command] : []);
 		page.list([...unproven, ...unknown.map(({what}) => `Not checked: ${what}`)]);

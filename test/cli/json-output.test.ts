@@ -120,8 +120,11 @@ describe('report', () => {
 				'now',
 				'after',
 				'left',
+				'state',
 				'summary',
 				'timeline',
+				'evidence',
+				'earlierEvidence',
 				'comparison',
 			]);
 			expect(result['acts']).toEqual([]);
@@ -138,10 +141,12 @@ describe('triage', () => {
 			const result = await json('triage', name, '--demo');
 			expect(Object.keys(result)).toEqual([
 				'release',
+				'state',
 				'verdict',
 				'observed',
 				'workloads',
 				'findings',
+				'evidence',
 				'recommended',
 				'unknown',
 				'lock',

@@ -62,7 +62,7 @@ describe('tools', () => {
 			call('history', {arguments: ['payments/nothing']}),
 		]);
 		expect([found.isError, missing.isError]).toEqual([false, true]);
-		expect(found.text).toContain('OOMKilled');
+		expect(found.text).toMatch(/OOMKilled.*\nFailing .*\nLog .*\nTimeline /sv);
 		expect(missing.text).toContain('Release nothing not found');
 	});
 

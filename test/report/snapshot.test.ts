@@ -21,6 +21,7 @@ import {openScenario} from '../../source/startup/session.ts';
 import {triageRelease, type TriageQuery} from '../../source/triage/pipeline.ts';
 import {unwrapResult} from '../actions/writes/setup.ts';
 import {runCli} from '../cli/host.ts';
+import {issueCertificate} from '../kubernetes/http/certificates.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {at, buildStored} from '../support/builders/record.ts';
 import {getRecordingPath} from '../support/builders/recording.ts';
@@ -316,6 +317,37 @@ describe('redaction', () => {
 		expect(findings.map(({cause}) => cause?.code)).toContain(code);
 	});
 
+	it.each([
+		['in the release', true],
+		['outside the release', false],
+	])('keeps the dates of an expired certificate %s, and nothing else of it', async (_title, isStored) => {
+		const hoursFromNow = (Date.parse(at(7200)) - Date.now()) / 3_600_000;
+		const {cert, key} = issueCertificate({
+			name: 'shop.example.test',
+			from: hoursFromNow - 900,
+			to: hoursFromNow - 1,
+		});
+		const tls = secret({
+			type: 'kubernetes.io/tls',
+			data: {'tls.crt': base64(cert), 'tls.key': base64(key)},
+			...(!isStored && {metadata: {name: 'db', namespace: 'shop'}}),
+		});
+		const ingress = {
+			...secret({spec: {tls: [{secretName: 'db'}]}}),
+			apiVersion: 'networking.k8s.io/v1',
+			kind: 'Ingress',
+		};
+		const manifest = [ingress, ...(isStored ? [tls] : [])].map(item => printYaml(item)).join('---\n');
+		const session = await createCluster([buildStored({revision: 1, manifest})], [ingress, tls]);
+		const snapshot = await valueOf(takeSnapshot(session, web, signal));
+		const {findings, evidence} = await diagnose(session, web);
+		expect(findings.map(({cause}) => cause?.code)).toContain('certificate-expired');
+		expect(await diagnose(await reopen(snapshot), web)).toMatchObject({findings, evidence, live: {differs: 0}});
+		const saved = decodeAll(gunzipSync(unwrapResult(packSnapshot(snapshot))).toString());
+		const material = `${cert}\n${key}`.split('\n').filter(line => line.length > 16);
+		expect(material.filter(line => saved.includes(line))).toEqual([]);
+	});
+
 	it('replaces checksums of secrets, and redacts the items of a SecretList', async () => {
 		const checksum = createHash('sha256').update('zK7q').digest('hex');
 		const object = secret({}, {'checksum/secret': checksum});
@@ -359,7 +391,7 @@ describe('a format 1 archive', () => {
 		['drift api', 3, 'Deployment'],
 		['show api manifest --redacted', 0, '⟨#'],
 		['decode sh.helm.release.v1.api.v1', 0, 'deployed'],
-		['report api', 0, '## Impact'],
+		['report api', 0, '## Failing'],
 	])('opens in %s', async (line, code, text) => {
 		const result = await run(...line.split(' '), '--from', formatOne);
 		expect(result).toMatchObject({code, stdout: expect.stringContaining(text) as string});

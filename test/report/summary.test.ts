@@ -4,7 +4,7 @@ import {formatReportMarkdown} from '../../source/report/markdown.ts';
 import {takeSnapshot} from '../../source/report/snapshot/collect.ts';
 import {replaySnapshot} from '../../source/report/snapshot/replay.ts';
 import type {Session} from '../../source/session/types.ts';
-import {fail} from '../../source/shared/result.ts';
+import {fail, ok} from '../../source/shared/result.ts';
 import {openScenario} from '../../source/startup/session.ts';
 import {unwrapResult} from '../actions/writes/setup.ts';
 import {cli, previewPlan} from '../cli/command-line.ts';
@@ -51,6 +51,22 @@ describe('incident summary', () => {
 		const markdown = formatReportMarkdown(after, session.redactor);
 		expect(markdown).toEqual(wording('revision 1'));
 		expect(markdown).toMatch(/```sh\n.*helm rollback api 1/v);
+	});
+
+	it("has triage's timeline and evidence, with the text of logs escaped", async () => {
+		const {session} = unwrapResult(
+			await openScenario(getRecordingPath('../real/config-typo'), sessionOptions(), stoppedClock(0)),
+		);
+		const cluster = {...session.cluster!, log: async () => ok(['FATAL <img src=x> [a](b) | *c*'])};
+		const result = await valueOf(
+			createReleaseReport({...session, cluster}, {namespace: 'payments', name: 'shop'}, signal),
+		);
+		const markdown = formatReportMarkdown(result, session.redactor);
+		expect(result.timeline.map(({time}) => Date.parse(time!))).toEqual(
+			result.current!.evidence.timeline.map(({time}) => Math.floor(time! / 1000) * 1000),
+		);
+		expect(markdown).toEqual(wording('## Failing', String.raw`\<img src=x\> \[a\](b) \| \*c\*`));
+		expect(markdown).not.toMatch(/(?<!\\)<img|succeeded/v);
 	});
 
 	it('does not call an incident resolved if the pods cannot be read', async () => {

@@ -61,7 +61,7 @@ describe('changes', () => {
 
 	it('prints chart and value changes without secrets', async () => {
 		const {stdout} = await cli(['changes'], createFleet());
-		expect(stdout).toMatch(/shop\/db +3 +succeeded +helm-controller\n {2}chart 1\.0\.0 → 2\.0\.0, .*size 1 → 2/v);
+		expect(stdout).toMatch(/shop\/db +3 +deployed +helm-controller\n {2}chart 1\.0\.0 → 2\.0\.0, .*size 1 → 2/v);
 		expect(stdout).not.toContain('-pin');
 	});
 
@@ -75,7 +75,15 @@ describe('changes', () => {
 
 	it('uses the pods when a deployed release broke', async () => {
 		const {anchor} = await list(await demoSession({}, undefined, 'not-ready-helm4'), '--around', 'payments/api');
-		expect(anchor).toMatchInlineSnapshot(`"the first pod of payments/api became unready"`);
+		expect(anchor).toMatchInlineSnapshot(`"payments/api was first seen to fail (failing pod created)"`);
+	});
+
+	it('lists the manual edits of the --around release, and only then', async () => {
+		const backend = await demoSession({}, undefined, 'scaled-by-hand-helm4');
+		const {events} = await list(backend, '--around', 'payments/api');
+		expect(events).toContainEqual(expect.objectContaining({source: 'edit'}));
+		expect(events).not.toContainEqual(expect.objectContaining({source: 'revision'}));
+		expect(await list(backend)).toHaveProperty('events', []);
 	});
 
 	it.each([

@@ -3,7 +3,7 @@ import type {Scenario} from '../../source/offline/scenario.ts';
 import type {Session} from '../../source/session/types.ts';
 import {forwardProgress} from '../../source/shared/progress.ts';
 import {ok, type AppError} from '../../source/shared/result.ts';
-import {concludeInterruptedWatch, concludeWatch} from '../../source/watch/conclusion.ts';
+import {concludeInterruptedWatch, concludeWatch, formatConclusionMarkdown} from '../../source/watch/conclusion.ts';
 import {ReleaseFollower} from '../../source/watch/follow.ts';
 import {HookLogs} from '../../source/watch/hook-logs.ts';
 import {buildTestHistory} from '../actions/plan/release.ts';
@@ -49,6 +49,7 @@ const startFollowing = async (
 	server.revisions = 2;
 	return {
 		...incident,
+		session,
 		server,
 		follower,
 		/** Returns what the next samples report. */
@@ -71,6 +72,13 @@ it('reports the cause once, and keeps it when the release is uninstalled', async
 	const {captured} = await conclude();
 	expect(captured[0]?.title).toMatchInlineSnapshot(`"Diagnosis of revision 2 from before the uninstall"`);
 	expect(captured[0]?.lines.join('\n')).toContain('invalid batch size 10k');
+});
+
+it('has the evidence in the captured diagnosis and in the summary', async () => {
+	const {advance, conclude, session} = await startFollowing();
+	expect(await advance()).toMatch(/Failing: .*Timeline: .*10 → 10k/sv);
+	const markdown = formatConclusionMarkdown('Deploy', await conclude(), session.redactor.text);
+	expect(markdown).toEqual(wording('#### Failing', '#### Timeline', '10 → 10k'));
 });
 
 it('keeps the state, log and snapshot of a pod that Helm removes before it counts as failing', async () => {

@@ -1,5 +1,6 @@
 import {formatPhrases} from '../../diff/revision-changes.ts';
-import {listFleetChanges, type FleetChanges} from '../../report/changes.ts';
+import {formatOutcome, listFleetChanges, type FleetChanges} from '../../report/changes.ts';
+import {formatEvent} from '../../report/timeline.ts';
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {defineValueFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -8,8 +9,9 @@ import {indentLines, wrapText} from '../../shared/text-layout.ts';
 import {formatUtcTime} from '../../shared/time.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
-import {joinLines, joinBlocks} from '../output/layout.ts';
-import {toSafeJson, type Output} from '../output/output.ts';
+import {serializeEvent} from '../output/evidence.ts';
+import {formatSection, joinBlocks} from '../output/layout.ts';
+import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
 import {createTableCell, formatTerminalTable} from '../output/table.ts';
 import {checkArgumentCount, parseReleaseArgument} from '../parse/arguments.ts';
 
@@ -31,15 +33,22 @@ async function readChanges({positionals, flags, options, open, output, signal}: 
 	return output.finish(listFleetChanges(session, {namespace, since, around}, signal));
 }
 
-function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Output): SafeText {
+function formatChanges({from, to, anchor, revisions, events}: FleetChanges, output: Output): SafeText {
 	const wrap = (text: string): readonly SafeText[] =>
 		output.columns === null ? [output.line(text)] : wrapText(output.line(text), output.columns - 2);
 	const heading = wrap(
-		`${formatCount(revisions.length, 'change')} from ${formatUtcTime(from)} to ${formatUtcTime(to)}` +
+		`${formatCount(revisions.length, 'revision')} from ${formatUtcTime(from)} to ${formatUtcTime(to)}` +
 			(anchor === null ? '.' : `, when ${anchor}.`),
 	);
+	const others = formatSection(
+		'Other changes to the release and what it uses',
+		events.map(
+			event => `${event.time === null ? 'Time unknown' : formatUtcTime(event.time)}  ${formatEvent(event)}`,
+		),
+		output,
+	);
 	if (revisions.length === 0) {
-		return joinLines([...heading, safeLiteral('Use --since for a longer window.')]);
+		return joinBlocks([...heading, safeLiteral('Use --since for a longer window.')], others);
 	}
 
 	const table = formatTerminalTable(
@@ -50,7 +59,10 @@ function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Outp
 			{
 				title: 'OUTCOME',
 				cell: ({outcome}) =>
-					createTableCell(output.line(outcome), outcome === 'succeeded' ? 'good' : 'attention'),
+					createTableCell(
+						output.line(formatOutcome(outcome)),
+						outcome === 'succeeded' ? 'plain' : 'attention',
+					),
 			},
 			{title: 'WRITER', minWidth: 8, cell: ({writer}) => output.line(writer ?? 'unknown')},
 		],
@@ -62,7 +74,27 @@ function formatChanges({from, to, anchor, revisions}: FleetChanges, output: Outp
 		rows[index]!,
 		...indentLines(wrap(formatPhrases(changes) || 'no changes')),
 	]);
-	return joinBlocks(heading, [header!, ...body]);
+	return joinBlocks(heading, [header!, ...body], others);
+}
+
+function serializeChanges(
+	{from, to, anchor, revisions, events, notChecked}: FleetChanges,
+	output: Output,
+): Record<string, SafeJson> {
+	return {
+		format: safeLiteral('helm-triage/changes/v1'),
+		from: formatUtcTime(from),
+		to: formatUtcTime(to),
+		anchor: output.text(anchor),
+		revisions: revisions.map(item =>
+			toSafeJson(
+				{...item, time: formatUtcTime(item.time), changes: item.changes.map(({text}) => text)},
+				output.text,
+			),
+		),
+		events: events.map(event => serializeEvent(event, output)),
+		notChecked: notChecked.map(message => output.text(message)),
+	};
 }
 
 export const changesCommand: Command = {
@@ -70,7 +102,10 @@ export const changesCommand: Command = {
 	summary: 'List recent revisions of all releases and what they changed',
 	usage: ['changes', 'changes --around NAME'],
 	examples: ['changes --since 24h', 'changes --around payments/api'],
-	notes: ['Covers all namespaces unless you pass -n. With --around, -n only says where that release is.'],
+	notes: [
+		'Covers all namespaces unless you pass -n. With --around, -n only says where that release is.',
+		'--around also lists what changed that release outside Helm, such as manual edits.',
+	],
 	flags: [
 		defineValueFlag('since DURATION', 'duration', 'Length of the time window (default 1h)'),
 		defineValueFlag('around NAME', 'text', 'End the window when this release broke, instead of now'),
@@ -79,28 +114,11 @@ export const changesCommand: Command = {
 	async run(context) {
 		const {format, output} = context;
 		const result = await readChanges(context);
-		const {from, to, anchor, revisions, notChecked} = result;
 		if (format === 'json') {
-			output.json(
-				toSafeJson(
-					{
-						format: 'helm-triage/changes/v1',
-						from: formatUtcTime(from),
-						to: formatUtcTime(to),
-						anchor,
-						revisions: revisions.map(item => ({
-							...item,
-							time: formatUtcTime(item.time),
-							changes: item.changes.map(({text}) => text),
-						})),
-						notChecked,
-					},
-					output.text,
-				),
-			);
+			output.json(serializeChanges(result, output));
 		} else {
 			output.print(formatChanges(result, output));
-			for (const message of notChecked) {
+			for (const message of result.notChecked) {
 				output.remark(output.line(message));
 			}
 		}

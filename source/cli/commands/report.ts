@@ -6,6 +6,7 @@ import {defineValueFlag} from '../../shared/flags.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
 import {unwrap} from '../command-error.ts';
 import type {Command} from '../command.ts';
+import {serializeEvidence} from '../output/evidence.ts';
 import {serializeRollbackTarget} from '../output/findings.ts';
 import {serializeReleaseReference, toUtcTimestamp} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson} from '../output/output.ts';
@@ -75,8 +76,11 @@ const serializeReport = (report: IncidentReport, output: Output): SafeJson => ({
 	now: serializeDiagnosis(report.now, output),
 	after: report.after.map(revision => serializeReportedRevision(revision, output)),
 	left: report.left.map(({what, command}) => ({what: output.text(what), command: output.command(command)})),
+	state: toSafeJson(report.current?.state ?? null, output.text),
 	summary: toSafeJson(report.summary, output.text),
 	timeline: toSafeJson(report.timeline, output.text),
+	evidence: report.current && serializeEvidence(report.current.evidence, output),
+	earlierEvidence: report.earlier && serializeEvidence(report.earlier.evidence, output),
 	comparison: toSafeJson(report.comparison, output.text),
 });
 

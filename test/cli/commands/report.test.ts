@@ -30,22 +30,8 @@ describe('report', () => {
 	it('prints findings, actions, history and remaining work as Markdown', async () => {
 		const {code, stdout, stderr} = await cli(['report', 'shop/web'], await createUnlockedBackend());
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
-		const [head] = stdout.split('\n');
-		expect(head).toBe('# shop/web');
 		const headings = stdout.split('\n').filter(line => line.startsWith('#'));
-		expect(headings).toEqual([
-			'# shop/web',
-			'## Impact',
-			'## Cause',
-			wording(),
-			'## Timeline',
-			'## Response',
-			'### Unlock: succeeded',
-			'## Result',
-			'## Follow-ups',
-			wording(),
-			wording(),
-		]);
+		expect(headings).toEqual(wording('# shop/web is blocked', '### Unlock'));
 		expect(stdout).toContain('oidc:jo@example.test');
 		expect(stdout).toContain(String.raw`the runner was \| evicted.`);
 		expect(stdout).toContain('| 3 | pending-upgrade | Preparing upgrade |');
@@ -65,8 +51,11 @@ describe('report', () => {
 			'now',
 			'after',
 			'left',
+			'state',
 			'summary',
 			'timeline',
+			'evidence',
+			'earlierEvidence',
 			'comparison',
 		]);
 		const [entry] = report['acts'] as ReadonlyArray<Readonly<Record<string, unknown>>>;

@@ -1,6 +1,7 @@
 /** No command may contradict another about whether a release works. */
 import {expect} from 'vitest';
 import {assessRecovery, captureSymptoms} from '../../../source/actions/recovery/evaluate.ts';
+import {formatStateName, type ReleaseState} from '../../../source/health/release-state.ts';
 import type {Verdict} from '../../../source/health/verdict.ts';
 import {collectReleaseFacts} from '../../../source/triage/pipeline.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
@@ -45,11 +46,9 @@ export async function expectConsistentVerdicts(from: string): Promise<void> {
 	const {releases} = await runOnRecording<{releases: Row[]}>(from, 'list', '--all-namespaces');
 	for (const row of releases) {
 		const release = `${row.namespace}/${row.name}`;
-		const {observed, workloads, code} = await runOnRecording<Observed & {workloads: Observed[]}>(
-			from,
-			'triage',
-			release,
-		);
+		const {observed, state, workloads, code} = await runOnRecording<
+			Observed & {state: ReleaseState; workloads: Observed[]}
+		>(from, 'triage', release);
 		const {revisions} = await runOnRecording<{revisions: Observed[]}>(from, 'history', release);
 		const {summary} = await runOnRecording<{summary: Observed & {status: string}}>(from, 'report', release);
 
@@ -58,7 +57,7 @@ export async function expectConsistentVerdicts(from: string): Promise<void> {
 		expect([row.observed.status, 'unknown'], `history ${release}`).toContain(revisions[0]!.observed.status);
 		expect(summary.observed, `report ${release}`).toEqual(observed);
 		const watched = await watch(from, row);
-		expect(watched.state, `watch ${release}`).toContain(`Current status: ${observed.status}`);
+		expect(watched.state, `watch ${release}`).toContain(`Current status: ${formatStateName(state.name)}`);
 
 		const isFailing = observed.status === 'failing';
 		const contradictions = Object.entries({

@@ -1,5 +1,5 @@
 import type {ChangePhrase} from '../../../diff/revision-changes.ts';
-import type {FleetChanges, RevisionChange} from '../../../report/changes.ts';
+import {formatOutcome, type FleetChanges, type RevisionChange} from '../../../report/changes.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../../shared/time.ts';
 import {bind, navigationBindings} from '../../keys/table.ts';
@@ -116,7 +116,7 @@ function selectBody(state: ChangesState, context: ScreenContext): ChangesModel {
 			.map((item, index) => ({
 				time: formatUtcTime(item.time),
 				release: `${getReleaseBreadcrumbs(item).join('/')} rev ${item.revision ?? '?'}`,
-				outcome: item.outcome,
+				outcome: formatOutcome(item.outcome),
 				tone: item.outcome === 'succeeded' ? 'fine' : item.outcome === 'failed' ? 'bad' : 'attention',
 				writer: `by ${item.writer ?? 'unknown'}`,
 				changes: item.changes.length === 0 ? [{text: 'no changes'}] : item.changes,
