@@ -69,6 +69,7 @@ const asciiReplacements: Readonly<Record<string, string>> = {
 	'⟩': '>',
 	'▏': '_',
 	'█': '#',
+	'×': 'x',
 	'≥': '>=',
 	'“': '"',
 	'”': '"',
@@ -149,6 +150,8 @@ const darkPalette: Palette = {
 	gone: {dimColor: true},
 	accent: {color: 'cyan', bold: true},
 	alert: {color: 'red', inverse: true},
+	// The terminal's own colors in reverse have the most contrast on any background.
+	blamed: {bold: true, inverse: true},
 	removed: {color: 'red'},
 	added: {color: 'green'},
 	// Reverse video uses the terminal's own background color for the text, so it suits dark and light themes.

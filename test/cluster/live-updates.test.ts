@@ -83,7 +83,7 @@ it.each(sample(majors.toReversed()))(
 
 			// An open release follows changes too.
 			ui.press('open');
-			await ui.see('is deployed and the release record');
+			await ui.see('✔ working', 'Checked');
 			await deploy(trial, major, 'web', 'crash');
 			await ui.see('1 Triage', 'CrashLoopBackOff');
 		})(),
@@ -118,7 +118,7 @@ describe('the UI under faults', () => {
 			const ui = await openProxiedUi();
 			await ui.see('1 healthy', '● live');
 			ui.press('open');
-			await ui.see('is deployed and the release record');
+			await ui.see('✔ working', 'Checked');
 
 			await proxy.stop();
 			await ui.see('offline since', 'current health is unknown');

@@ -55,7 +55,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			ui.press('client-dead');
 			await ui.see('Is the Helm client that wrote revision 2');
 			ui.type('it was killed by this test\r');
-			await ui.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1', 'certain');
+			await ui.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
 			ui.press('open');
 			await ui.see('GO', 'to revision 1', '2 roll back to revision 1');
 			ui.press('run');

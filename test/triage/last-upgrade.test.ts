@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {getHealthVerdict, listLastChanges} from '../../source/triage/render/view.ts';
+import {getHealthVerdict} from '../../source/triage/render/view.ts';
 import {runCli} from '../cli/host.ts';
 import {workload} from '../support/builders/manifests.ts';
 import {wording} from '../support/wording.ts';
@@ -10,7 +10,7 @@ const after = workload({tag: '2', container: {args: ['--mode=b'], resources: {re
 
 it('lists the changes riskiest first, and offers the rollback without recommending it', async () => {
 	const result = await diagnose({before, live: run(after)});
-	expect(listLastChanges(result)?.lines).toEqual([
+	expect(result.lastUpgrade?.changes.map(({description}) => description)).toEqual([
 		expect.stringContaining('--mode=b'),
 		expect.stringContaining('image'),
 		expect.stringContaining('requests.cpu'),
@@ -24,17 +24,6 @@ it('lists the changes riskiest first, and offers the rollback without recommendi
 
 const withSettings = (settings: Readonly<Record<string, string>>) =>
 	workload({container: {env: Object.entries(settings).map(([name, value]) => ({name, value}))}});
-
-it('does not present the number of ranked changes as the total', async () => {
-	const withAll = (value: string) =>
-		withSettings(Object.fromEntries(Array.from({length: 30}, (_, index) => [`SETTING_${index}`, value])));
-	const result = await diagnose({before: [withAll('fast')], live: run(withAll('safe'))});
-	expect(listLastChanges(result, 5)?.lines.slice(4)).toMatchInlineSnapshot(`
-		[
-		  "At least 6 more changes",
-		]
-	`);
-});
 
 it.each([
 	['8080', '8081', wording('Deployment/web', '8080')],

@@ -28,7 +28,7 @@ const captureFrames = async (size: TerminalSize, locale: string): Promise<Readon
 const splitLines = (frame: string): readonly string[] => frame.split('\n');
 
 /** The screens whose layout changes on a large terminal. */
-const wideLayouts = new Set(['releases', 'decision', 'decision-evidence', 'history-long', 'object', 'runbook', 'help']);
+const wideLayouts = new Set(['releases', 'decision', 'decision-outage', 'history-long', 'object', 'runbook', 'help']);
 
 describe.each([
 	{columns: 80, rows: 24, locale: 'C.UTF-8', hasSnapshots: true},
@@ -65,16 +65,12 @@ describe.each([
 				continue;
 			}
 
-			expect(frame, name).toMatch(/^ (?:[▲○◷✖]|[!x] |--|\.\.) \S/mv);
-			// The crash loop has no action to warn against.
-			expect(frame, name).toContain(name === 'decision-outage' ? 'Options' : 'Do not');
+			expect(frame, name).toMatch(/^ (?:[▲·◷✖]|[!x.] |\.\.) \S/mv);
+			expect(frame, name).toMatch(/Options|No fix is known/v);
 		}
 
 		expect(frames.get('decision'), 'the recommended option').toMatch(
 			/[>▸] Roll back to revision 1 \(recommended\)/v,
-		);
-		expect(frames.get('decision-evidence'), 'the recommended option').toMatch(
-			/Roll back to revision 1 \(recommended\)/v,
 		);
 	}, 240_000);
 });

@@ -312,8 +312,14 @@ export function listRows(triage: Triage, finding: Finding | undefined, isFull = 
 	return sectionLabels.flatMap(label => rows.filter(({section}) => section === label));
 }
 
+/** What fitting needs of a row. A front end can pass rows that it has redacted or labelled itself. */
+type FittedRow = Pick<Row, 'priority' | 'age' | 'text' | 'emphasis' | 'aside' | 'isChange'> & {
+	readonly section: string;
+	readonly event?: Pick<TimelineEvent, 'changes' | 'omitted'> | undefined;
+};
+
 /** Says on the last row of each event how many of its changes are not among the rows. */
-export function countHiddenChanges(rows: readonly Row[]): readonly Row[] {
+export function countHiddenChanges<T extends FittedRow>(rows: readonly T[]): readonly T[] {
 	return rows.map(row => {
 		const {event, aside} = row;
 		const own = rows.filter(other => other.event === event);
@@ -327,17 +333,21 @@ export function countHiddenChanges(rows: readonly Row[]): readonly Row[] {
 }
 
 /** Keeps the rows with the highest priority that fit into `height` lines. `measure` gives the lines of a row. */
-export function fitRows(rows: readonly Row[], height: number, measure: (row: Row) => number): readonly Row[] {
+export function fitRows<T extends FittedRow>(
+	rows: readonly T[],
+	height: number,
+	measure: (row: T) => number,
+): readonly T[] {
 	const heights = new Map<string, number>();
-	const getHeight = (row: Row): number => {
+	const getHeight = (row: T): number => {
 		const key = [row.section, row.text, row.emphasis, row.aside].join('\n');
 		heights.set(key, heights.get(key) ?? measure(row));
 		return heights.get(key)!;
 	};
 
 	const candidates = rows.filter(({priority}) => priority < Infinity);
-	const kept = new Set<Row>();
-	const listKept = (): readonly Row[] => countHiddenChanges(candidates.filter(row => kept.has(row)));
+	const kept = new Set<T>();
+	const listKept = (): readonly T[] => countHiddenChanges(candidates.filter(row => kept.has(row)));
 	for (const row of candidates.toSorted((a, b) => a.priority - b.priority).slice(0, 2 * Math.max(height, 1))) {
 		// A further change means nothing without the first row of its event.
 		const isOrphan = row.age === '' && !kept.values().some(({event}) => event === row.event);

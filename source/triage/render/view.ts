@@ -52,26 +52,6 @@ export function getHealthVerdict(triage: Triage): string | null {
 	return hasLead(triage) ? 'No failure found' : 'Nothing to do';
 }
 
-/** Lists the last upgrade's changes with the risk of each. The heading names the revision, so the lines do not. */
-export function listLastChanges({lastUpgrade}: Pick<Triage, 'lastUpgrade'>, limit = Infinity): Section | null {
-	if (lastUpgrade === null) {
-		return null;
-	}
-
-	const {age} = lastUpgrade.changes[0]!;
-	const lines = [
-		...new Set(lastUpgrade.changes.map(({description, reason}) => description + (reason ? `: ${reason}` : ''))),
-	];
-	return {
-		label: `If something is wrong, check what revision ${lastUpgrade.revision} changed${age ? ` ${age}` : ''} (riskiest first)`,
-		// The ranking keeps only the riskiest changes, so the upgrade may have more than `lines`.
-		lines:
-			lines.length > limit
-				? [...lines.slice(0, limit - 1), `At least ${lines.length - limit + 1} more changes`]
-				: lines,
-	};
-}
-
 export const formatUnchecked = ({unknown}: Triage): readonly string[] =>
 	unknown.map(({what, verb}) => (verb === null ? what : `${what} (${verb})`));
 

@@ -6,7 +6,7 @@ import {
 	sliceSafeText,
 	type SafeText,
 } from '../../shared/safe-text.ts';
-import {getDisplayWidth, takeTrailingColumns} from '../../shared/text-layout.ts';
+import {getDisplayWidth, takeTrailingColumns, truncateMiddle} from '../../shared/text-layout.ts';
 import type {TonedText} from '../state/model.ts';
 import type {TabLabel} from '../state/screen.ts';
 import type {Glyphs} from '../theme.ts';
@@ -99,6 +99,14 @@ export const renderHeader = (model: SafeModel<HeaderModel>, columns: number, gly
 export const renderHorizontalRule = (columns: number, {rule}: Glyphs): LineSpec => ({
 	pieces: [piece(repeatSafeText(rule, columns), 'quiet')],
 });
+
+/** A rule with the title of the pane below it. */
+export function renderPaneTitle(title: SafeText, columns: number): LineSpec {
+	const rule = safeLiteral('─');
+	const text = truncateMiddle(title, columns - 4);
+	const rest = repeatSafeText(rule, columns - getDisplayWidth(text) - 3);
+	return {pieces: [piece(rule, 'quiet'), gap(1), piece(text, 'strong'), gap(1), piece(rest, 'quiet')]};
+}
 
 /** `key` is the label of the key whose name is `name`. */
 export type HintModel = {readonly key: string; readonly name?: string; readonly label: string};

@@ -55,7 +55,11 @@ const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boole
 
 const applyStyle = (text: string, {color, bold, dimColor, inverse}: TextStyle): string => {
 	const colored = color === undefined ? text : chalk[color](text);
-	return inverse ? chalk.inverse(colored) : bold ? chalk.bold(colored) : dimColor ? chalk.dim(colored) : colored;
+	if (inverse) {
+		return chalk.inverse(bold ? chalk.bold(colored) : colored);
+	}
+
+	return bold ? chalk.bold(colored) : dimColor ? chalk.dim(colored) : colored;
 };
 
 /** The cursor takes the color of the worst status in its row. */
@@ -64,7 +68,7 @@ const cursorTones: readonly Tone[] = ['bad', 'attention', 'removed', 'added'];
 /** A changed word stands out from the cursor by not being reversed. */
 const styleSelectedLine = (pieces: readonly TextPiece[], palette: ReturnType<typeof usePalette>): string => {
 	const style = palette[cursorTones.find(status => pieces.some(({tone}) => tone === status)) ?? 'plain'];
-	const paint = (text: string): string => applyStyle(text, {...style, inverse: true});
+	const paint = (text: string): string => applyStyle(text, {color: style.color, inverse: true});
 	return pieces.some(({tone}) => palette[tone].inverse)
 		? pieces.map(({text, tone}) => (palette[tone].inverse ? chalk.bold(text) : paint(text))).join('')
 		: paint(pieces.map(({text}) => text).join(''));
@@ -94,7 +98,7 @@ export const Line = memo(
 		}
 
 		const output =
-			spec.selected === true
+			spec.selected === true && spec.hasBar !== false
 				? styleSelectedLine(
 						[
 							...pieces.map(({text, tone}) => piece(draw(text), tone)),
@@ -181,7 +185,7 @@ export const renderParagraph = (
 		pieces: [gap(index === 0 ? indent : hanging), piece(part, tone)],
 	}));
 
-export const fieldLabelWidth = 10;
+const fieldLabelWidth = 10;
 
 /** Wraps texts beside a label, such as `Impact`. */
 export const renderField = (

@@ -9,7 +9,13 @@ export type TextPiece = {readonly text: SafeText; readonly tone: Tone; readonly 
  * One screen line as plain data, built by views and rendered by `Line`. A click moves the cursor to a line that has
  * `selected`. `index` is its cursor position, which is needed only if some positions are not on screen.
  */
-export type LineSpec = {readonly pieces: readonly TextPiece[]; readonly selected?: boolean; readonly index?: number};
+export type LineSpec = {
+	readonly pieces: readonly TextPiece[];
+	readonly selected?: boolean;
+	readonly index?: number;
+	/** False if the line is not shown in reverse video while it is selected. */
+	readonly hasBar?: boolean;
+};
 
 export const piece = (text: SafeText, tone: Tone = 'plain'): TextPiece => ({text, tone});
 

@@ -1,7 +1,7 @@
 import type {Action} from '../../actions/action.ts';
 import {listActions, type ActionName} from '../../actions/registry.ts';
 
-/** The help screen lists the groups in this order. */
+/** Help lists the groups in this order. */
 export const keyGroups = ['look', 'act', 'move', 'everywhere'] as const;
 
 export type KeyGroup = (typeof keyGroups)[number];
@@ -77,7 +77,7 @@ export const keyTable = {
 	next: defineViewKey([']'], 'next finding or difference, newer revision', 'next'),
 	previous: defineViewKey(['['], 'previous finding or difference, older revision', 'previous'),
 	wrap: defineViewKey(['w'], 'wrap long lines', 'wrap'),
-	fold: defineViewKey(['z'], 'expand or collapse ignored differences in a resource', 'expand'),
+	fold: defineViewKey(['z'], 'show all evidence, or expand the selected item', 'expand'),
 	all: defineViewKey(['u'], 'show computed values or the uninstall order, or expand all', 'computed'),
 	yaml: defineViewKey(['E'], 'compare the stored and live YAML of a resource', 'yaml'),
 	mark: defineViewKey(['space'], 'mark two revisions to compare them', 'mark'),
@@ -88,6 +88,8 @@ export const keyTable = {
 
 	reveal: defineViewKey(['x'], 'reveal or hide secrets', 'reveal'),
 	save: defineViewKey(['ctrl-s'], 'save this part of the record to a file', 'save'),
+	merge: defineViewKey(['v'], "merge the logs of a pod's containers or a workload's replicas", 'merge'),
+	actions: definePlanKey(['.'], 'list the actions for this release', 'actions'),
 	...actionKeys,
 	'keep-history': defineWriteKey(['H'], 'replan, keeping the release history or resources', 'keep history'),
 	dependents: definePlanKey(['W'], 'include dependent releases', 'with dependents'),

@@ -3,14 +3,14 @@ import {formatKeyName, keyTable, type KeyCommand} from './table.ts';
 
 const commandsByScope: Readonly<Record<string, readonly KeyCommand[]>> = {
 	'in the release list': ['sort', 'changes'],
-	'in an open release': ['logs', 'events', 'report', 'next-tab', 'previous-tab'],
+	'in an open release': ['logs', 'diff', 'events', 'report', 'actions', 'next-tab', 'previous-tab'],
 	'on the Triage tab': ['evidence', 'runbook', 'upstream', 'client-dead'],
-	'on the History tab': ['diff', 'machine'],
+	'on the History tab': ['machine'],
 	'in the release list and on the History tab': ['mark'],
 	'on the Drift and Live tabs': ['yaml'],
 	'on the Drift tab': ['server'],
 	'on the Record tab': ['reveal', 'save', 'next-part', 'previous-part'],
-	'in logs': ['container', 'previous-container', 'follow'],
+	'in logs': ['container', 'previous-container', 'follow', 'merge'],
 	'on a plan': ['run', 'acknowledge'],
 	'on a rollback plan': ['force'],
 	'on an uninstall plan': ['keep-history'],

@@ -174,7 +174,7 @@ export const selectFrame = (state: RootState): FrameModel => {
 	const height = getBodyHeight(state);
 	const footHeight = getFooterHeight(state);
 	const {tabs, select} = getScreen(screen.kind);
-	const modalModel = modal && {kind: modal.kind, model: getModal(modal.kind).select(modal, height)};
+	const modalModel = modal && {kind: modal.kind, model: getModal(modal.kind).select(modal, height, state.size)};
 	const hintBindings = getActiveBindings(state).filter(
 		({hint, unavailable}) => hint !== null && unavailable === null,
 	);

@@ -8,6 +8,7 @@ import {getEffectMode, type EffectEvent, type EffectName, type ReleaseName} from
 import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
 import type {FlashTone} from '../state/intent.ts';
 import {bindPickers} from './pickers.ts';
+import {bindReleaseKeys, shareLogsKey} from './release-keys.ts';
 
 /** A screen on the navigation stack. Effect events are routed to it by `id`. */
 export type ScreenLayer = {readonly id: string; readonly state: ScreenState};
@@ -114,6 +115,7 @@ function getGlobalBindings(state: RootState): readonly Binding[] {
 		action !== undefined && isWriting(state) ? (getBusyReason(action) ?? 'an action is running') : null;
 	const top = getTopScreen(state);
 	return [
+		...bindReleaseKeys(top.state),
 		bind('input'),
 		bind('palette', {hint: isList}),
 		bind('help', {hint: true}),
@@ -161,7 +163,7 @@ export const getActiveBindings = (state: RootState): readonly Binding[] => {
 	// Local files are read-only too, but a rollback can still be previewed. The plan itself reports that it cannot run.
 	const isReadOnly = state.environment.readOnly && state.environment.backend !== 'folder';
 	const verbs = new Set(localBindings.map(({verb}) => verb));
-	return [...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))].map(binding =>
+	return shareLogsKey([...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))]).map(binding =>
 		disableIfOffline(disableIfReadOnly(binding, isReadOnly), state.environment),
 	);
 };

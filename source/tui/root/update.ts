@@ -10,6 +10,7 @@ import {allNamespaces} from '../state/environment.ts';
 import type {FlashTone, Intent} from '../state/intent.ts';
 import type {ModalEvent, ScreenEvent, ScreenUpdate} from '../state/screen.ts';
 import {addListedNamespaces, openContextPicker, openNamespacePicker} from './pickers.ts';
+import {listReleaseCommands} from './release-keys.ts';
 import {
 	findActionLayer,
 	getActiveBindings,
@@ -272,6 +273,13 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 			return handleIntent(state, {kind: 'palette', bindings: commands});
 		}
 
+		case 'actions': {
+			const actions = getActiveBindings(state).filter(
+				({group, verb: other, unavailable}) => group === 'act' && other !== 'actions' && unavailable === null,
+			);
+			return handleIntent(state, {kind: 'palette', bindings: actions});
+		}
+
 		case 'input': {
 			return handleIntent(state, {kind: 'ask', question: inputQuestion});
 		}
@@ -319,12 +327,45 @@ const handleGlobalCommand = (state: RootState, verb: KeyCommand): RootUpdate | n
 	}
 };
 
+/** Passes a key to the release that the top screen is about. Returns null if that screen has its own use for it. */
+function handleReleaseKey(state: RootState, verb: KeyCommand): RootUpdate | null {
+	const {state: top} = getTopScreen(state);
+	const release = getCurrentRelease(state);
+	if (release === null || !listReleaseCommands(top).includes(verb)) {
+		return null;
+	}
+
+	if (
+		getScreen(top.kind)
+			.bindings(top)
+			.some(binding => binding.verb === verb)
+	) {
+		return null;
+	}
+
+	if (verb === 'logs') {
+		return handleIntent(state, {kind: 'open-logs', release});
+	}
+
+	const index = state.screens.findLastIndex(
+		({state: screen}) =>
+			screen.kind === 'release' &&
+			screen.release.name === release.name &&
+			screen.release.namespace === release.namespace,
+	);
+	const opened =
+		index === -1
+			? handleIntent(state, {kind: 'open-release', release})
+			: setScreens(state, state.screens.slice(0, index + 1));
+	return chainUpdate(opened, updated => sendToTopScreen(updated, {kind: 'verb', verb}));
+}
+
 const handleKeyCommand = (state: RootState, verb: KeyCommand): RootUpdate =>
-	handleGlobalCommand(state, verb) ?? sendToTopScreen(state, {kind: 'verb', verb});
+	handleGlobalCommand(state, verb) ?? handleReleaseKey(state, verb) ?? sendToTopScreen(state, {kind: 'verb', verb});
 
 const sendToModal = (state: RootState, event: ModalEvent): RootUpdate => {
 	const modal = getTopModal(state)!;
-	const outcome = getModal(modal.kind).update(modal, event, getBodyHeight(state));
+	const outcome = getModal(modal.kind).update(modal, event, getBodyHeight(state), state.size);
 	const otherModals = state.modals.slice(0, -1);
 	const result = toUpdate({...state, modals: outcome.close ? otherModals : [...otherModals, outcome.state]});
 	return chainUpdates(result, outcome.intents, handleIntent);

@@ -5,7 +5,6 @@ import {executeGroup} from '../../actions/group/execute.ts';
 import {formatPlan, type FormattedPlan} from '../../actions/plan/overview.ts';
 import {planAction} from '../../actions/registry.ts';
 import {listLocalBackups} from '../../actions/undo/backups.ts';
-import {buildAuditEntries, type AuditEntry} from '../../audit/entries.ts';
 import {compareLoadedRevisions, diffTimeoutMs} from '../../diff/collect.ts';
 import {formatDiffSummary, formatRevisionDiff} from '../../diff/format.ts';
 import {readResourceTree} from '../../drift/collect-tree.ts';
@@ -17,7 +16,6 @@ import {buildReleaseRow} from '../../release/history/summaries.ts';
 import type {ReleaseRow} from '../../release/history/types.ts';
 import {listFleetChanges} from '../../report/changes.ts';
 import {createCachedSession} from '../../session/cache.ts';
-import {readReleaseJournal} from '../../session/journal.ts';
 import {readRecords, withCachedPayload} from '../../session/load-history.ts';
 import type {Session} from '../../session/types.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
@@ -25,9 +23,10 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {createStyledLine, joinLineBlocks} from '../../shared/styled-line.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {annotateValues} from '../../values/inspect.ts';
-import type {DiffText, EffectSignatures, ReleaseName} from '../state/effect.ts';
+import type {DiffText, EffectSignatures} from '../state/effect.ts';
 import {inspectInput} from './input.ts';
-import {formatLiveYaml, listNamespaces, readLog, readRevisionChanges, writeReport} from './inspect.ts';
+import {formatLiveYaml, listNamespaces, readRevisionChanges, writeReport} from './inspect.ts';
+import {readLog} from './logs.ts';
 import {createListEffects} from './list-effects.ts';
 import {readRecordPart, saveRecordPart} from './record.ts';
 import {loadRepairChoices} from './repairs.ts';
@@ -104,13 +103,6 @@ async function* readWithProgress<T>(label: string, read: () => Promise<Result<T>
 	return read();
 }
 
-/** Reads the audit entries of a release from the local journal, oldest first. */
-const loadAuditEntries = (session: Session, release: ReleaseName): AsyncTask<readonly AuditEntry[]> =>
-	readWithProgress('reading the journal', async () => {
-		const entries = await readReleaseJournal(session, release);
-		return entries.ok ? ok(buildAuditEntries(entries.value)) : entries;
-	});
-
 /**
  * Plans an action and formats its field changes. Values are redacted here because the screen does not know their field
  * paths.
@@ -182,7 +174,6 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	'read-drift': (input, signal) => loadDriftText(session, input, signal),
 	'read-object': (input, signal) => loadResourceYaml(session, input, signal),
 	'read-diff': (input, signal) => loadRevisionDiff(session, input, signal),
-	'read-acts': input => loadAuditEntries(session, input),
 	'list-containers': (release, signal) => listReleaseContainers(session, release, signal),
 	'list-events': (release, signal) => listReleaseEvents(session, release, signal),
 	'read-log': (input, signal) => readLog(session, input, signal),

@@ -1,6 +1,5 @@
-/** The effects behind the log viewer, the History tab, the namespace picker and the report prompt. */
+/** The effects behind the History tab, the namespace picker and the report prompt. */
 import {describeRevisionChanges, type ChangePhrase} from '../../diff/revision-changes.ts';
-import {LogReader} from '../../health/logs/reader.ts';
 import {toEventTarget} from '../../health/owned-pods.ts';
 import {omitManagedFields} from '../../kubernetes/fields.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
@@ -11,46 +10,9 @@ import type {Session} from '../../session/types.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
 import {createProgressStep, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
-import {fail, ok} from '../../shared/result.ts';
+import {ok} from '../../shared/result.ts';
 import type {ChangesByRevision} from '../state/diagnosis.ts';
 import type {EffectSignatures} from '../state/effect.ts';
-
-const logTail = {lines: 2000, bytes: 512 * 1024};
-const followIntervalMs = 1000;
-
-/**
- * Reads the end of a log. Following polls, which, unlike a log stream, continues when the container restarts.
- * @yields The log each time it changes.
- */
-export async function* readLog(
-	session: Session,
-	{source, follow, lines: maxLines = logTail.lines}: EffectSignatures['read-log']['input'],
-	signal: AbortSignal,
-): AsyncTask<EffectSignatures['read-log']['value']> {
-	const reader = new LogReader(session);
-	let lastText: string | null = null;
-	while (!signal.aborted) {
-		const result = await reader.read({...source, ...logTail, lines: maxLines}, signal);
-		if (!result.ok) {
-			return result;
-		}
-
-		const lines = result.value.lines ?? [];
-		const text = lines.join('\n');
-		if (text !== lastText) {
-			lastText = text;
-			if (!follow) {
-				return ok(lines);
-			}
-
-			yield {kind: 'partial', value: lines};
-		}
-
-		await session.clock.sleep(followIntervalMs, signal);
-	}
-
-	return fail('interrupted', 'Reading the log was interrupted.');
-}
 
 const appendToPhrase = ({text, brief = text, values}: ChangePhrase, suffix: string): ChangePhrase => ({
 	text: text + suffix,

@@ -9,6 +9,7 @@ import {changesScreen} from './changes/model.ts';
 import {ChangesView} from './changes/view.ts';
 import {diffScreen} from './diff/model.ts';
 import {eventsScreen} from './events/model.ts';
+import {evidenceScreen} from './evidence/model.ts';
 import {groupScreen} from './group/model.ts';
 import {inputScreen} from './input/model.ts';
 import {logsScreen} from './logs/model.ts';
@@ -34,6 +35,7 @@ const screens = {
 	changes: {...changesScreen, view: ChangesView},
 	diff: {...diffScreen, view: TextView},
 	events: {...eventsScreen, view: TextView},
+	evidence: {...evidenceScreen, view: RunbookView},
 	group: {...groupScreen, view: PlanView},
 	input: {...inputScreen, view: TextView},
 	logs: {...logsScreen, view: TextView},

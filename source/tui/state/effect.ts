@@ -4,7 +4,6 @@ import type {GroupOutcome, GroupPlan} from '../../actions/group/types.ts';
 import type {FormattedPlan} from '../../actions/plan/overview.ts';
 import type {LocalBackup} from '../../actions/plan/saved-plan.ts';
 import type {Plan} from '../../actions/plan/types.ts';
-import type {AuditEntry} from '../../audit/entries.ts';
 import type {ResourceTree} from '../../drift/collect-tree.ts';
 import type {DriftText} from '../../drift/format.ts';
 import type {SideBySideRow} from '../../drift/side-by-side.ts';
@@ -91,12 +90,17 @@ export type EffectSignatures = {
 		readonly value: DiffText;
 	};
 	/** Reads the audit entries of a release from the local journal, oldest first. */
-	'read-acts': {readonly input: ReleaseName; readonly value: readonly AuditEntry[]};
 	'list-containers': {readonly input: ReleaseName; readonly value: ReleaseListing<ReleaseContainer>};
 	'list-events': {readonly input: ReleaseName; readonly value: ReleaseListing<ReleaseEvent>};
 	/** Returns redacted lines. With `follow`, it reports them as partial results until it is stopped. */
 	'read-log': {
-		readonly input: {readonly source: LogSource; readonly follow: boolean; readonly lines?: number};
+		readonly input: {
+			readonly source: LogSource;
+			/** Further logs to merge with it. Each line then starts with the name of its source. */
+			readonly others?: readonly LogSource[];
+			readonly follow: boolean;
+			readonly lines?: number;
+		};
 		readonly value: readonly string[];
 	};
 	/** What each revision changed, by revision number. */

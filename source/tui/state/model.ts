@@ -13,6 +13,7 @@ export type Tone =
 	| 'gone'
 	| 'accent'
 	| 'alert'
+	| 'blamed'
 	| 'removed'
 	| 'added'
 	| 'removedWord'

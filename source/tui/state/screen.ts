@@ -31,8 +31,8 @@ export const closeModal = <S>(state: S, ...intents: readonly Intent[]): ModalUpd
 export type Modal<State, Model, Input> = {
 	/** Creates the initial state from the fields of the intent whose kind is the modal's id. */
 	readonly open: (input: Input) => State;
-	readonly update: (state: State, event: ModalEvent, height: number) => ModalUpdate<State>;
-	readonly select: (state: State, height: number) => Model;
+	readonly update: (state: State, event: ModalEvent, height: number, size: TerminalSize) => ModalUpdate<State>;
+	readonly select: (state: State, height: number, size: TerminalSize) => Model;
 	readonly bindings: readonly Binding[];
 	/** Height of a modal that appears below the screen. Without it, the modal covers the screen. */
 	readonly footerRows?: (state: State, size: TerminalSize) => number;

@@ -60,10 +60,8 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'payments/api');
 	await ui.see(option('rollback', 1));
 	await capture('decision');
-	ui.press('first');
-	await capture('decision-evidence');
 	for (const [command, name, text] of [
-		['fold', 'finding', 'Critical finding'],
+		['fold', 'finding', 'All evidence'],
 		['rules', 'runbook', 'SITUATION'],
 		['namespace', 'namespaces', 'Namespace:'],
 		['events', 'events', 'event'],
@@ -142,13 +140,13 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('4 Drift');
 	await backToList(ui);
 	await openRelease(ui, 'payments/fraud');
-	await ui.see('Impact');
+	await ui.see('Failing');
 	await capture('decision-outage');
 	ui.press('logs');
 	await ui.see('following');
 	await capture('logs');
 	ui.press('back');
-	await ui.see('Impact');
+	await ui.see('Failing');
 	ui.press('tab-live');
 	await ui.see('CrashLoopBackOff');
 	await capture('live');
@@ -285,13 +283,12 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	ui.press('back');
 	await ui.see('1 Triage');
 	ui.press('tab-history');
-	await ui.see('◂ repair');
-	await capture('history-acts');
+	await ui.see('WHEN');
 	ui.press('undo');
 	await ui.see('Backups of');
 	await capture('backups');
 	ui.press('back');
-	await ui.see('2 History', '◂ repair');
+	await ui.see('2 History', 'WHEN');
 	await backToList(ui);
 };
 

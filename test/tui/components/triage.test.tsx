@@ -1,17 +1,26 @@
+import chalk from 'chalk';
 import {cleanup, render} from 'ink-testing-library';
-import {afterEach, describe, expect, it} from 'vitest';
+import {afterEach, describe, expect, it, onTestFinished} from 'vitest';
 import {createRedactor} from '../../../source/redact/redactor.ts';
+import {toEvidenceModel, type LabelledRow} from '../../../source/tui/components/evidence.ts';
 import {createModelSanitizer} from '../../../source/tui/frame-model.ts';
 import type {TriageModel} from '../../../source/tui/screens/release/triage/select.ts';
 import {TriageView} from '../../../source/tui/screens/release/triage/view.tsx';
 import {getGlyphs, GlyphProvider} from '../../../source/tui/theme.ts';
-import {wording} from '../../support/wording.ts';
 
 afterEach(cleanup);
 
-const item = (text: string, current = false) => ({text, source: '', tone: 'plain', current}) as const;
-const option = (title: string, recommended: boolean, current: boolean) =>
-	({title, risk: 'low', tone: 'fine', recommended, current}) as const;
+const choice = (title: string, isSelected: boolean) =>
+	({title, aside: '', risk: {text: 'low', tone: 'fine'}, isSelected}) as const;
+
+const blamed: LabelledRow = {
+	section: 'Timeline',
+	priority: 1,
+	age: '6m',
+	mark: 'blamed',
+	text: 'revision 4: resources.limits.memory',
+	emphasis: '1Gi → 64Mi',
+};
 
 const base: TriageModel = {
 	kind: 'decision',
@@ -20,21 +29,16 @@ const base: TriageModel = {
 	title: 'Deployment/fraud is down',
 	aside: '',
 	watch: null,
-	impactLabel: 'Impact',
-	impact: ['0/3 pods ready'],
-	changes: ['memory 1Gi → 64Mi'],
-	evidence: [item('exit code 137')],
-	notes: [],
-	options: [option('Roll back', true, true), option('Upgrade', false, false)],
+	evidence: toEvidenceModel([blamed]),
+	isUnfixable: false,
+	options: [choice('Roll back', true), choice('Upgrade', false)],
 	detail: ['Restores the limit.'],
-	command: 'helm rollback fraud 6',
-	avoid: [],
-	pods: null,
-	live: null,
-	also: [item('Drift in ConfigMap/fraud')],
+	command: 'helm-triage rollback fraud 3',
+	also: [],
+	side: null,
 };
 
-const draw = (changes: Partial<TriageModel>, height = 19, isUnicode = true): string => {
+function draw(changes: Partial<TriageModel>, height = 19, isUnicode = true): string {
 	const glyphs = getGlyphs(isUnicode);
 	const model = createModelSanitizer(createRedactor(new Uint8Array(32)), glyphs.draw).model({...base, ...changes});
 	return render(
@@ -42,52 +46,52 @@ const draw = (changes: Partial<TriageModel>, height = 19, isUnicode = true): str
 			<TriageView model={model} columns={60} height={height} />
 		</GlyphProvider>,
 	).lastFrame()!;
-};
+}
+
+const filler = 'and so on '.repeat(8);
 
 describe('TriageView', () => {
-	it('shows the answer, then its impact, change, evidence and options', () => {
-		expect(
-			draw({})
-				.replaceAll(/ +/gv, ' ')
-				.split('\n')
-				.map(line => line.trim())
-				.filter(Boolean),
-		).toEqual([
-			wording('Deployment/fraud'),
-			wording('0/3'),
-			'Changed memory 1Gi → 64Mi',
-			wording('137'),
-			'Options Risk',
-			wording(),
-			'Restores the limit.',
-			'helm rollback fraud 6',
-			'Upgrade low',
-			wording('ConfigMap/fraud'),
-		]);
+	it('reverses only the blamed value, and marks its row without color too', () => {
+		const {level} = chalk;
+		chalk.level = 1;
+		onTestFinished(() => {
+			chalk.level = level;
+		});
+		const [, ...reversed] = draw({}).split('\u{1B}[7m');
+		expect(reversed).toHaveLength(1);
+		expect(reversed[0]!.split('\u{1B}[27m')[0]).toContain('1Gi → 64Mi');
+		chalk.level = 0;
+		expect(draw({})).toMatch(/▸ 6m +revision 4/v);
 	});
 
-	it.each([12, 19])('keeps the cursor, recommendation and warning within %i rows', height => {
-		const filler = 'and so on '.repeat(12);
-		for (let cursor = 0; cursor < 12; cursor++) {
-			const frame = draw(
-				{
-					title: filler,
-					impact: [filler],
-					avoid: ['Do not delete the record.'],
-					evidence: [0, 1, 2, 3, 4].map(index => item(`item ${index} ${filler}`, index === cursor)),
-					options: [5, 6, 7, 8, 9].map(index =>
-						option(`item ${index} ${filler}`, index === 5, index === cursor),
-					),
-					also: [10, 11].map(index => item(`item ${index} ${filler}`, index === cursor)),
-				},
-				height,
-			);
-			expect(frame).toMatch(new RegExp(`▸.*item ${cursor} `, 'v'));
-			expect(frame).toEqual(wording());
+	it.each([12, 19])('keeps the cursor and the blamed change within %i rows', height => {
+		const noise = Array.from({length: 9}, (_, index) => ({section: 'Log', priority: 2 + index, text: filler}));
+		for (let cursor = 0; cursor < 7; cursor++) {
+			const items = Array.from({length: 7}, (_, index) => choice(`item ${index} ${filler}`, index === cursor));
+			const evidence = toEvidenceModel([...noise, blamed]);
+			const frame = draw({title: filler, evidence, options: items.slice(0, 5), also: items.slice(5)}, height);
+			expect(frame).toContain(`▸ item ${cursor} `);
+			expect(frame).toContain('1Gi → 64Mi');
 		}
 	});
 
+	it('redacts the parts of a row separately', () => {
+		const row = {section: 'Log', priority: 1, text: 'web: missing value for --password', aside: '(new)'};
+		expect(draw({evidence: toEvidenceModel([row])})).toContain('(new)');
+	});
+
+	it('shows a command whole or not at all', () => {
+		const command = `helm-triage upgrade fraud ${'--set=a=b '.repeat(30)}--last`;
+		expect(draw({command})).toContain('--last');
+		expect(draw({command}, 10)).not.toContain('--set');
+	});
+
+	it('says when no fix is known', () => {
+		expect(draw({isUnfixable: true, options: []})).toContain('No fix is known');
+	});
+
 	it('wraps after converting to ASCII, so that no text is lost', () => {
-		expect(draw({changes: ['a → '.repeat(20)]}, 19, false).match(/->/gv)).toHaveLength(20);
+		const evidence = toEvidenceModel([{...blamed, text: `${'a → '.repeat(19)}a`}]);
+		expect(draw({evidence}, 19, false).match(/->/gv)).toHaveLength(20);
 	});
 });

@@ -30,7 +30,7 @@ describe('Live tab', () => {
 		ui.resize({columns: 160, rows: 50});
 		await ui.see('Pod/fraud-', '412 MB', 'Events');
 		expect(await ui.frame()).toMatch(
-			/412 MB.+Events\n[^\n]+ \d+[ms] ago: Back-off restarting failed container \w+ \(BackOff/sv,
+			/412 MB.+Events ─+\n[^\n]+ \d+[ms] ago: Back-off restarting failed container \w+ \(BackOff/sv,
 		);
 	});
 

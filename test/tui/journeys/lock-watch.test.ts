@@ -76,13 +76,8 @@ describe('watching a pending release', () => {
 		}));
 		state.written = true;
 		await advanceSeconds(demo, 20);
-		await driver.see(
-			'The upgrade (revision 2) started',
-			'and is still running.',
-			'certain',
-			'Wait',
-			'for it to finish: the release changed while it was being watched',
-		);
+		await driver.see('The upgrade (revision 2) started', 'and is still running.', 'Wait for it to finish');
+		driver.press('fold', 'last');
 		await driver.see('Do not roll back while Helm may be running');
 	});
 
@@ -103,7 +98,7 @@ describe('watching a pending release', () => {
 		await driver.see('stated by you: the Helm client is no longer running: runner 7', 'preempted', lockWatch);
 		await advanceSeconds(demo, 20);
 		await driver.gone(lockWatch);
-		await driver.see('runner 7', 'preempted', 'certain');
+		await driver.see('runner 7', 'preempted');
 	});
 });
 
@@ -123,11 +118,11 @@ describe('release that is not pending', () => {
 	});
 });
 
-it('calls a locked release whose pods work locked, not failing', async () => {
+it('calls a locked release whose pods work blocked, not failing', async () => {
 	const {session} = await demoSession({}, undefined, 'lost-final-write-helm4');
 	const ui = openInTest({...session, staleAfter: 1});
 	await ui.see('payments/api');
 	ui.press('open');
-	await ui.see('Options', ' locked');
-	expect(ui.terminal.rows()[0]).toContain('✖ locked');
+	await ui.see('Options', '▲ blocked');
+	expect(ui.terminal.rows()[0]).toContain('▲ blocked');
 });

@@ -9,7 +9,7 @@ const start = async (release: string, change: (cluster: Cluster) => Partial<Clus
 	const {session, clock} = await demoSession();
 	const ui = openInTest({...session, cluster: {...session.cluster!, ...change(session.cluster!)}});
 	await openRelease(ui, release);
-	await ui.see('Evidence');
+	await ui.see('all evidence');
 	return {ui, clock};
 };
 
@@ -64,10 +64,34 @@ describe('logs', () => {
 		const {ui} = await start('payments/fraud', () => ({
 			log: async () => ok(['2026-11-02T15:13:27Z compiled rules', '2026-11-02T15:13:28Z loading model']),
 		}));
-		await ui.see('logging: loading model', 'log: compiled rules');
-		expect(await ui.frame()).not.toContain('log: loading model');
+		await ui.see('logging: loading model', 'compiled rules');
+		const frame = await ui.frame();
+		expect(frame.match(/loading model/gv)).toHaveLength(1);
 		ui.press('fold');
 		await ui.see('log: loading model', 'log: compiled rules');
+	});
+
+	it('merges the replicas of a workload by time, and says which log could not be read', async () => {
+		const pods: string[] = [];
+		let isDenied = false;
+		const {ui, clock} = await start('payments/fraud', () => ({
+			async log({pod}) {
+				pods.push(...(pods.includes(pod) ? [] : [pod]));
+				const first = pods.indexOf(pod) + 1;
+				const lines = [first, first + 2].map(step => `2026-11-02T15:13:0${step}.000000000Z step ${step}`);
+				return isDenied && first === 2 ? fail('forbidden', 'Denied.') : ok(lines);
+			},
+		}));
+		ui.press('logs');
+		await ui.see('following');
+		ui.press('merge');
+		await ui.see('Deployment/fraud, 2 containers');
+		const frame = await ui.frame();
+		const order = Array.from(frame.matchAll(/\[(\S+)\] step (\d)/gv), ([, pod, step]) => `${pod} ${step}`);
+		expect(order).toEqual([`${pods[0]} 1`, `${pods[1]} 2`, `${pods[0]} 3`, `${pods[1]} 4`]);
+		isDenied = true;
+		await clock.pass(1000);
+		await ui.see(`[${pods[1]}] (not read: Denied.)`, 'step 3');
 	});
 
 	it('opens the pod of a failed hook', async () => {
@@ -75,7 +99,7 @@ describe('logs', () => {
 		const ui = openInTest({...session, cluster: {...session.cluster!, log: async () => ok(['relation exists'])}});
 		await ui.see('failed');
 		ui.press('open');
-		await ui.see('Evidence');
+		await ui.see('all evidence');
 		ui.press('logs');
 		await ui.see('following', 'relation exists');
 		expect(await ui.frame()).toContain('hook Job/');

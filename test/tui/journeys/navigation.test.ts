@@ -103,7 +103,7 @@ describe('release screen', () => {
 		await openRelease(release, 'payments/api');
 		await release.see(option('rollback', 1));
 		release.press('copy');
-		await release.see('helm-triage rollback api 1');
+		await release.see('clipboard: helm-triage rollback api 1');
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
 		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
 			/^helm-triage rollback api 1 .*--namespace=payments/v,

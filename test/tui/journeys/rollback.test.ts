@@ -21,7 +21,7 @@ describe('rollback in the UI', () => {
 		ui.type('payments/api\r');
 		await ui.see('1 of 23');
 		ui.press('open');
-		await ui.see(finding('stale-upgrade-lock'), option('rollback', 1), 'Do not delete the latest release');
+		await ui.see(finding('stale-upgrade-lock'), option('rollback', 1));
 		ui.press('open');
 		await ui.see(planVerdict('go'), 'helm rollback api 1 --kube-context=demo --namespace=payments');
 		ui.press('run');

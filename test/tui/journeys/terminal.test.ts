@@ -22,7 +22,7 @@ describe('terminal handling', () => {
 			const lines = frame.split('\n');
 			expect(lines).toHaveLength(size.rows);
 			expect(lines.at(-1)).toContain('esc back');
-			expect(frame).toContain('Do not delete the latest release');
+			expect(frame).toContain('Roll back to revision 1');
 		}
 	});
 

@@ -46,13 +46,13 @@ describe('undo in the UI', () => {
 		ui.type('api\r');
 		await ui.see(finishedRun, 'Revision 2 (pending-upgrade)');
 		expect(getRecordStatus(demo, latestRecordName)).toBe('pending-upgrade');
-		// The history lists both the unlock and the undo.
+		// The backups list both the unlock and the undo.
 		ui.press('back');
 		await ui.see('Unlocked api');
 		ui.press('back');
 		await ui.see('1 Triage', '2 pending-upgrade');
-		ui.press('tab-history');
-		await ui.see('◂ undo', '◂ unlock', 'succeeded', 'from 2');
+		ui.press('undo');
+		await ui.see('Backups of api', 'undo', 'unlock', 'succeeded');
 		expect(ui.terminal.rows()).toHaveLength(rows);
 	});
 
@@ -100,7 +100,7 @@ describe('undo in the UI', () => {
 		ui.press('back');
 		await ui.see('1 Triage');
 		ui.press('tab-history');
-		await ui.see('◂ rollback', 'Rollback to 1');
+		await ui.see('Rollback to 1');
 		await backToList(ui);
 		ui.press('undo');
 		await ui.see('in this cluster', 'payments/api', 'rollback', '1 ConfigMap');

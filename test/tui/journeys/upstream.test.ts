@@ -14,7 +14,7 @@ it('opens the release that causes the problem with one key', async () => {
 	const ui = openInTest(session);
 	await ui.see('▸✖ payments/shop');
 	ui.press('open');
-	await ui.see('open cause');
+	await ui.see('Open payments/cache');
 	ui.press('upstream');
 	await ui.see(`› ${upstream!.name}`, 'No failure found');
 });

@@ -68,7 +68,6 @@ const createHandlers = (changes: Partial<EffectHandlers>): EffectHandlers => ({
 	'read-sequence': unused,
 	'read-object': unused,
 	'read-diff': unused,
-	'read-acts': unused,
 	'list-changes': unused,
 	'list-repairs': unused,
 	'list-containers': unused,

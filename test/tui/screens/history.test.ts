@@ -1,8 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import type {AuditEntry} from '../../../source/audit/entries.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
 import {createRedactor} from '../../../source/redact/redactor.ts';
-import {fail, ok} from '../../../source/shared/result.ts';
+import {ok} from '../../../source/shared/result.ts';
 import {gatherFacts} from '../../../source/triage/pipeline.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
 import type {TableRow} from '../../../source/tui/state/table.ts';
@@ -68,115 +67,7 @@ const formatRow = ({note, cells}: TableRow): string =>
 		.filter(Boolean)
 		.join(' | ');
 
-/** Creates an audit entry dated `seconds` after the first revision. */
-const createAuditEntry = (seconds: number, changes: Partial<AuditEntry> = {}): AuditEntry => ({
-	began: new Date(firstDeployedMs + seconds * 1000).toISOString(),
-	ended: new Date(firstDeployedMs + seconds * 1000 + 2000).toISOString(),
-	person: 'jo@example.test',
-	action: 'unlock',
-	digest: 'd1',
-	result: 'succeeded',
-	why: null,
-	about: null,
-	clientDead: null,
-	backupId: null,
-	steps: [],
-	...changes,
-});
-
-const withAuditEntries = (state: ReleaseState, ...acts: readonly AuditEntry[]): ReleaseState =>
-	updateRelease(
-		state,
-		{kind: 'effect', event: {use: 'read-acts', report: {kind: 'ended', result: ok(acts)}}},
-		screenContext,
-	).state;
-
 describe('History tab', () => {
-	it('interleaves journal entries with revisions by end time', async () => {
-		const state = withAuditEntries(
-			await opened(...rolledBack),
-			createAuditEntry(-60, {action: 'reveal', result: 'shown', person: null}),
-			createAuditEntry(130, {
-				action: 'rollback',
-				ended: new Date(firstDeployedMs + 190_000).toISOString(),
-				about: 'from 8 to 7',
-			}),
-			createAuditEntry(300, {ended: null, result: null}),
-		);
-		expect(
-			selectHistory(state, {...screenContext, now: firstDeployedMs + 360_000})!.table.rows.map(row =>
-				formatRow(row),
-			),
-		).toEqual([
-			'◂ unlock | no result recorded | by jo@example.test',
-			'◂ rollback | succeeded | by jo@example.test, from 8 to 7',
-			'9 | deployed | live resources not read | Rollback to 7',
-			'8 | pending-upgrade | stuck until revision 9',
-			'7 | superseded | Upgrade complete',
-			'⋮ revisions 5 to 6: pruned or deleted',
-			'4 | superseded | Upgrade complete',
-			'⋮ revisions 1 to 3: pruned or deleted',
-			'◂ reveal | shown',
-		]);
-	});
-
-	it('shows each journal entry once while scrolling a long history', async () => {
-		const many = await opened(
-			...Array.from({length: 60}, (_, index) => ({
-				revision: index + 1,
-				status: index === 59 ? 'deployed' : 'superseded',
-				at: index * 10,
-			})),
-		);
-		const seen = new Set<string>();
-		let state = withAuditEntries(
-			many,
-			...Array.from({length: 60}, (_, index) => createAuditEntry(index * 10 + 1, {action: `act ${index}`})),
-		);
-		for (let step = 0; step < 60; step++) {
-			const rows = selectHistory(state, screenContext)!.table.rows.flatMap(row =>
-				row.cells[1]!.text.startsWith('◂') ? [row.cells[1]!.text] : [],
-			);
-			expect(new Set(rows).size).toBe(rows.length);
-			for (const row of rows) {
-				seen.add(row);
-			}
-
-			({state} = updateRelease(state, {kind: 'verb', verb: 'down'}, screenContext));
-		}
-
-		expect(seen.size).toBe(60);
-	});
-
-	it('loads the journal on first view and on reload', async () => {
-		const state = createReleaseState({namespace: 'shop', name: 'web'}, null, 'decision');
-		const looked = updateRelease(state, {kind: 'verb', verb: 'tab-history'}, screenContext);
-		expect(looked.effects).toMatchObject([{use: 'read-acts', input: {namespace: 'shop', name: 'web'}}]);
-		expect(updateRelease(looked.state, {kind: 'verb', verb: 'tab-history'}, screenContext).effects).toEqual([]);
-		expect(
-			updateRelease(withAuditEntries(looked.state), {kind: 'verb', verb: 'reload'}, screenContext).effects.map(
-				({use: transitions}) => transitions,
-			),
-		).toEqual(['triage-release', 'read-acts']);
-	});
-
-	it('reports an unreadable journal', async () => {
-		const {state} = updateRelease(
-			await opened(...rolledBack),
-			{
-				kind: 'effect',
-				event: {
-					use: 'read-acts',
-					report: {kind: 'ended', result: fail('input-unreadable', 'The journal is a directory.')},
-				},
-			},
-			screenContext,
-		);
-		expect(selectHistory(state, screenContext)!.warnings).toContain(
-			'Cannot read the local journal: The journal is a directory.',
-		);
-	});
-
 	it('marks rollbacks, missing revisions and abandoned pending revisions', async () => {
 		const rows = selectHistory(await opened(...rolledBack), screenContext)!.table.rows.map(row => formatRow(row));
 		expect(rows).toEqual([

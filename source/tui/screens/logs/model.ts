@@ -1,4 +1,5 @@
 import type {ReleaseContainer, ReleaseListing} from '../../../health/release-pods.ts';
+import type {LogSource} from '../../../health/types.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {bind, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {EffectEvent, EffectRequest, ReleaseName} from '../../state/effect.ts';
@@ -26,6 +27,7 @@ import {
 } from '../../state/text-pane.ts';
 import {getMaxScrollTop, getTextViewport, type TextPane} from '../../state/text-rows.ts';
 import type {TextScreenModel} from '../../state/text-screen.ts';
+import {getNextScope, listOthers, maxMergedContainers, type LogScope} from './scope.ts';
 
 /** `owners` lists the workloads or hooks to show first, as `Kind/name`. `pod` takes precedence. */
 type LogsInput = {readonly release: ReleaseName; readonly owners?: readonly string[]; readonly pod?: string | null};
@@ -34,6 +36,7 @@ type LogsState = Required<LogsInput> & {
 	readonly kind: 'logs';
 	readonly containers: LoadState<ReleaseListing<ReleaseContainer>>;
 	readonly selected: ReleaseContainer | null;
+	readonly scope: LogScope;
 	/** Whether to show the current run if the previous one has no log. Off once the user chooses a run. */
 	readonly canFallBack: boolean;
 	readonly canFollow: boolean;
@@ -57,10 +60,24 @@ const describeContainer = ({owner, isHook, isInit, state, restarts}: ReleaseCont
 
 const requestContainers = ({release}: LogsState): EffectRequest => ({use: 'list-containers', input: release});
 
-const followLog = (state: LogsState, {namespace, pod, container, previous}: ReleaseContainer): LogsUpdate =>
-	nextState({...state, isFollowing: state.canFollow}, [
-		{use: 'read-log', input: {source: {namespace, pod, container, previous}, follow: state.canFollow}},
+const listMerged = ({scope, containers}: LogsState, selected: ReleaseContainer): readonly ReleaseContainer[] =>
+	listOthers(scope, selected, containers.value?.items ?? []);
+
+function followLog(state: LogsState, selected: ReleaseContainer): LogsUpdate {
+	const toSource = ({namespace, pod, container}: ReleaseContainer, previous: boolean): LogSource => ({
+		namespace,
+		pod,
+		container,
+		previous,
+	});
+	const others = listMerged(state, selected)
+		.slice(0, maxMergedContainers - 1)
+		// A container that never restarted has only its current run.
+		.map(other => toSource(other, selected.previous && other.restarts > 0));
+	return nextState({...state, isFollowing: state.canFollow}, [
+		{use: 'read-log', input: {source: toSource(selected, selected.previous), others, follow: state.canFollow}},
 	]);
+}
 
 const showContainer = (state: LogsState, selected: ReleaseContainer | undefined, canFallBack = true): LogsUpdate =>
 	selected === undefined
@@ -156,6 +173,10 @@ function handleCommand(state: LogsState, verb: KeyCommand, context: ScreenContex
 			return showContainer(state, {...selected, previous: !selected.previous}, false);
 		}
 
+		case 'merge': {
+			return showContainer({...state, scope: getNextScope(state.scope, selected, items)}, selected, false);
+		}
+
 		case 'follow': {
 			return state.isFollowing ? pause(state) : followLog(state, selected);
 		}
@@ -241,6 +262,18 @@ function selectNotice({containers, selected, log, release}: LogsState): NoticeMo
 			);
 }
 
+function formatTitle(state: LogsState, selected: ReleaseContainer): string {
+	const count = listMerged(state, selected).length + 1;
+	const run = selected.previous ? ' (previous run)' : '';
+	if (count === 1) {
+		return formatName(selected) + run;
+	}
+
+	const limit = count > maxMergedContainers ? `${maxMergedContainers} of ` : '';
+	const subject = state.scope === 'pod' ? selected.pod : selected.owner;
+	return `${subject}, ${limit}${count} containers${selected.previous ? ' (previous run of those that restarted)' : ''}`;
+}
+
 function selectBody(state: LogsState, context: ScreenContext): TextScreenModel {
 	const {selected, log, containers} = state;
 	if (selected === null || state.pane.lines.length === 0) {
@@ -251,13 +284,16 @@ function selectBody(state: LogsState, context: ScreenContext): TextScreenModel {
 		state.isFollowing ? scrollToEnd(state.pane, context) : state.pane,
 		getTextViewport(context),
 	);
+	const isMerged = listMerged(state, selected).length > 0;
 	const status =
 		log.value?.length === 0
 			? 'The container was deleted or restarted. These were its last lines.'
-			: [...(containers.value?.notChecked ?? []), describeContainer(selected)].join(' · ');
+			: [...(containers.value?.notChecked ?? []), isMerged ? 'merged by time' : describeContainer(selected)].join(
+					' · ',
+				);
 	return {
 		kind: 'text',
-		title: `${formatName(selected)}${selected.previous ? ' (previous run)' : ''}`,
+		title: formatTitle(state, selected),
 		where: state.canFollow ? `${state.isFollowing ? 'following' : 'paused'} · ${pane.where}` : pane.where,
 		aside: log.problem?.message ?? status,
 		pane,
@@ -265,11 +301,24 @@ function selectBody(state: LogsState, context: ScreenContext): TextScreenModel {
 	};
 }
 
-function getBindings({selected, isFollowing, canFollow, pane}: LogsState): readonly Binding[] {
+const mergeHints: Readonly<Record<LogScope, string>> = {
+	container: 'one container',
+	pod: 'whole pod',
+	workload: 'all replicas',
+};
+
+function bindMerge({scope, selected, containers}: LogsState): Binding {
+	const next = selected === null ? scope : getNextScope(scope, selected, containers.value?.items ?? []);
+	return bind('merge', {hint: mergeHints[next], unavailable: next === scope ? 'there is no other container' : null});
+}
+
+function getBindings(state: LogsState): readonly Binding[] {
+	const {selected, isFollowing, canFollow, pane} = state;
 	const unavailable = selected === null ? 'no container was found' : null;
 	return [
 		...navigationBindings,
 		bind('container', {hint: true, unavailable}),
+		bindMerge(state),
 		bind('previous-container', {hint: selected?.previous === true ? 'current' : true, unavailable}),
 		bind('follow', {
 			hint: isFollowing ? 'pause' : true,
@@ -292,6 +341,7 @@ export const logsScreen: Screen<LogsState, TextScreenModel, LogsInput> = {
 		pod,
 		containers: notLoaded,
 		selected: null,
+		scope: 'container',
 		canFallBack: true,
 		canFollow: backend !== 'folder',
 		isFollowing: false,

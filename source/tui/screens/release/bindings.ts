@@ -1,7 +1,6 @@
 import {optionToActionRequest} from '../../../actions/arguments.ts';
 import {listActions} from '../../../actions/registry.ts';
 import {formatNeeds} from '../../../triage/prerequisites.ts';
-import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import {uiVocabulary} from '../../keys/vocabulary.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
@@ -11,12 +10,20 @@ import {getComparedRevisions, getPreviousRevisionNumber} from './navigation.ts';
 import {getRecordBindings} from './record/update.ts';
 import {
 	getLoadedRevisions,
+	getLockedRevision,
 	getSelectedFinding,
 	getSelectedRevision,
 	isWatchingLock,
 	type ReleaseState,
 } from './state.ts';
-import {findSuggestedAction, getActiveOption, getSelectedTriageLine, type TriageLine} from './triage/model.ts';
+import {
+	findSuggestedAction,
+	getSelectedOption,
+	getSelectedTriageLine,
+	isLockQuestion,
+	type TriageLine,
+} from './triage/lines.ts';
+import {openBlamedChange} from './triage/update.ts';
 
 const tabBindings: readonly Binding[] = [
 	bind('next-tab'),
@@ -28,7 +35,7 @@ const tabBindings: readonly Binding[] = [
 const getLoadingReason = ({opened}: ReleaseState): string | null =>
 	opened.value === null ? `the release ${opened.busy ? 'is still loading' : 'could not be loaded'}` : null;
 
-/** Rollback and undo are left out: each tab binds them with its own hints. */
+/** Rollback and undo are bound separately, with their own hints and labels. */
 const getActionBindings = (state: ReleaseState): readonly Binding[] =>
 	listActions()
 		.filter(({name}) => name !== 'rollback' && name !== 'undo')
@@ -46,18 +53,14 @@ const getActionBindings = (state: ReleaseState): readonly Binding[] =>
 const bindRollback = (state: ReleaseState, hint: boolean | string): Binding =>
 	bind('rollback', {hint, unavailable: state.opened.busy ? null : getLoadingReason(state)});
 
-const bindLockOverride = (state: ReleaseState): Binding => {
-	const lock = state.opened.value?.triage.lock ?? null;
+function bindLockOverride(state: ReleaseState): Binding {
+	const verdict = state.opened.value?.triage.verdict ?? 'none';
+	const repeated = state.clientDeadOverride === null ? null : 'you already confirmed this';
 	return bind('client-dead', {
-		hint: lock !== null && lock.verdict !== 'none' && lock.verdict !== 'stale',
-		unavailable:
-			lock === null
-				? 'the latest revision is not pending'
-				: state.clientDeadOverride === null
-					? null
-					: 'you already confirmed this',
+		hint: isLockQuestion(state) || (verdict !== 'none' && verdict !== 'stale'),
+		unavailable: getLockedRevision(state) === null ? 'the latest revision is not pending' : repeated,
 	});
-};
+}
 
 /** Skipping the watch keeps the preliminary diagnosis. */
 const bindSkipWatch = (state: ReleaseState): Binding =>
@@ -70,12 +73,8 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 			return bind('open', {unavailable: 'nothing is selected'});
 		}
 
-		case 'evidence': {
-			return bind('open', {
-				hint: 'record',
-				label: 'open the release record with this evidence',
-				unavailable: line.evidence.seen ? null : 'this item has no evidence to open',
-			});
+		case 'upstream': {
+			return bind('open', {hint: true, label: 'open this release'});
 		}
 
 		case 'client-dead': {
@@ -91,7 +90,7 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 			const unavailable =
 				line.option.needs.length === 0
 					? 'this option is manual; press y to copy its command, if any'
-					: `this option requires ${nameKeys(formatNeeds(line.option.needs, uiVocabulary)!)}`;
+					: `this option requires ${formatNeeds(line.option.needs, uiVocabulary)}`;
 			return bind('open', {
 				hint: 'preview',
 				label: 'preview the plan for this option',
@@ -101,39 +100,47 @@ const bindTriageEnter = (line: TriageLine | null): Binding => {
 	}
 };
 
-const getTriageBindings = (state: ReleaseState): readonly Binding[] => {
-	const line = getSelectedTriageLine(state);
+/** While the release loads, the key is queued. */
+function getNoDiffReason(state: ReleaseState): string | null {
+	const isLoading = state.opened.value === null && state.opened.busy;
+	return isLoading ? null : (getLoadingReason(state) ?? 'the history has no older revision');
+}
+
+function getTriageBindings(state: ReleaseState): readonly Binding[] {
 	const finding = getSelectedFinding(state);
-	const option = getActiveOption(state);
-	const command = option?.command ?? null;
+	const option = getSelectedOption(state);
 	const singleItemReason =
 		(state.opened.value?.triage.findings.length ?? 0) > 1 ? null : 'there are no other findings';
 	const noFindingReason = finding === null ? 'there are no findings' : null;
+	const noDiffReason = openBlamedChange(state) === null ? getNoDiffReason(state) : null;
+	const noCommandReason = (option?.command ?? null) === null ? 'there is no command to copy' : null;
 	return [
-		bindTriageEnter(line),
-		bind('upstream', {hint: true, unavailable: finding?.upstream ? null : 'no other release causes this finding'}),
-		bind('input', {hint: finding === null || finding.isNote === true ? 'paste a Helm error' : false}),
-		bind('logs', {hint: true}),
-		bindLockOverride(state),
+		bindTriageEnter(getSelectedTriageLine(state)),
 		bindSkipWatch(state),
-		bind('copy', {
-			hint: true,
-			unavailable:
-				command === null
-					? nameKeys(formatNeeds(option?.needs, uiVocabulary) ?? 'there is no command to copy')
-					: null,
+		bind('diff', {hint: true, label: 'show the blamed or latest change', unavailable: noDiffReason}),
+		bind('logs', {hint: true}),
+		bind('fold', {
+			hint: 'all evidence',
+			label: 'show all evidence and options',
+			unavailable: getLoadingReason(state),
 		}),
-		bind('fold', {hint: 'details', label: 'show the whole finding', unavailable: noFindingReason}),
+		bind('runbook', {hint: true, unavailable: noFindingReason}),
+		bind('input', {hint: finding === null || finding.isNote === true ? 'paste an error' : false}),
+		bind('copy', {hint: true, unavailable: noCommandReason}),
+		bindLockOverride(state),
+		bind('upstream', {unavailable: finding?.upstream ? null : 'no other release causes this finding'}),
 		bind('next', {label: 'next finding', unavailable: singleItemReason}),
 		bind('previous', {label: 'previous finding', unavailable: singleItemReason}),
-
-		bind('runbook', {hint: true, unavailable: noFindingReason}),
-		bindRollback(state, option?.id !== 'rollback'),
-		bind('evidence', {hint: true, unavailable: noFindingReason}),
+		bind('evidence', {label: 'open the release record', unavailable: noFindingReason}),
 	];
-};
+}
 
-const bindUndo = (hint: boolean): Binding => bind('undo', {hint, label: 'list and restore backups of this release'});
+function bindDiff(state: ReleaseState): Binding {
+	const previous = getPreviousRevisionNumber(state);
+	return previous === null
+		? bind('diff', {unavailable: getNoDiffReason(state)})
+		: bind('diff', {label: `compare with revision ${previous}`});
+}
 
 function describeMarkKey(marked: number | null, selected: number | null): {hint: string; label: string} {
 	if (marked === null) {
@@ -149,7 +156,6 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 	const selectedRevision = getSelectedRevision(state)?.revision ?? null;
 	const noRevisionReason = selectedRevision === null ? 'this release record has no revision number' : null;
 	const singleItemReason = getLoadedRevisions(state).length < 2 ? 'there is only one revision' : null;
-	const previousRevision = getPreviousRevisionNumber(state);
 	return [
 		bind('open', {
 			hint: getComparedRevisions(state) === null ? 'record' : 'diff',
@@ -160,15 +166,7 @@ const getHistoryBindings = (state: ReleaseState): readonly Binding[] => {
 			...describeMarkKey(state.marked, selectedRevision),
 			unavailable: singleItemReason ?? noRevisionReason,
 		}),
-		bind('diff', {
-			label:
-				previousRevision === null
-					? 'compare with the previous revision'
-					: `compare with revision ${previousRevision}`,
-			unavailable: noRevisionReason ?? (previousRevision === null ? 'the history has no older revision' : null),
-		}),
 		bindRollback(state, state.history.cursor === 0 ? true : 'roll back here'),
-		bindUndo(state.acts.value?.some(({backupId}) => backupId !== null) === true),
 		bind('machine', {hint: 'all states'}),
 		bind('evidence', {hint: 'record', label: 'open the release record of this revision'}),
 		bindLockOverride(state),
@@ -200,11 +198,13 @@ export const getReleaseBindings = (state: ReleaseState): readonly Binding[] =>
 		...navigationBindings,
 		...bindingsByTab[state.tab](state),
 		bind('logs', {hint: state.tab === 'record' && state.record.part === 'hooks'}),
+		bindDiff(state),
+		bind('actions', {hint: true}),
 		bind('events', {hint: state.tab === 'decision'}),
 		bind('report', {hint: state.tab === 'decision'}),
 		bindRollback(state, false),
 		...getActionBindings(state),
-		bindUndo(false),
+		bind('undo', {label: 'list and restore backups of this release'}),
 		bind('reload'),
 		...tabBindings,
 		bind('back', {hint: true}),

@@ -1,14 +1,10 @@
-import {decideOpenReleaseState} from '../../../health/release-state.ts';
-import {formatCount} from '../../../shared/format.ts';
+import {formatStateName, stateStyles} from '../../../health/release-state.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
-import {isListed} from '../../../triage/render/view.ts';
 import type {LogFacts, Triage} from '../../../triage/types.ts';
-import {getTriagedState} from '../../../triage/verdict.ts';
-import {glyphsByListedState} from '../../state/diagnosis.ts';
 import type {LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
-import {statusIcons, tonesByGlyph, tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
+import {statusIcons, tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import {createLoadingNotice, createNotice, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
 import {getReleaseBindings} from './bindings.ts';
@@ -65,35 +61,10 @@ const selectReleaseTitle = ({opened, row}: ReleaseState): TonedText | null => {
 			);
 };
 
-/** The verdict is also `failing` when pods work but upgrades are blocked. That must not look like an outage. */
-function labelProblem({observed, lock, findings, workloads}: Triage): string {
-	const isOnlyBlocked =
-		findings[0]?.impact.level === 'blocked' && workloads.every(({status}) => status !== 'failing');
-	if (observed.status === 'failing' && !isOnlyBlocked) {
-		return observed.status;
-	}
-
-	if (lock !== null) {
-		return 'locked';
-	}
-
-	return observed.status === 'failing'
-		? 'deploy blocked'
-		: formatCount(findings.filter(finding => isListed(finding) && finding.isNote !== true).length, 'finding');
-}
-
-/** The Triage tab says more, but the other tabs would not show that the release is failing. */
-function selectVerdict({triage, history}: LoadedRelease): TonedText | null {
-	const state = decideOpenReleaseState(triage.observed, getTriagedState(triage, history));
-	const glyph = glyphsByListedState[state];
-	if (glyph === null || state === 'gone') {
-		return null;
-	}
-
-	return withTone(
-		`${statusIcons[glyph]} ${state === 'fine' ? triage.observed.status : labelProblem(triage)}`,
-		tonesByGlyph[glyph],
-	);
+function selectVerdict({state: {name}}: Triage): TonedText {
+	const {glyph, tone} = stateStyles[name];
+	const label = `${glyph === null ? '·' : statusIcons[glyph]} ${formatStateName(name)}`;
+	return withTone(label, tone);
 }
 
 const hourMs = 3_600_000;
@@ -121,7 +92,7 @@ export const releaseScreen: Screen<
 	header: state => ({
 		crumbs: getReleaseBreadcrumbs(state.release),
 		title: selectReleaseTitle(state),
-		verdict: state.opened.value && selectVerdict(state.opened.value),
+		verdict: state.opened.value && selectVerdict(state.opened.value.triage),
 		loading: state.opened,
 	}),
 	tabs: selectTabs,

@@ -18,22 +18,6 @@ export const requestTriage = (state: ReleaseState): EffectRequest => ({
 	input: {...state.release, clientDead: state.clientDeadOverride?.reason ?? null, log: state.log},
 });
 
-const requestAuditEntries = ({release}: ReleaseState): EffectRequest => ({use: 'read-acts', input: release});
-
-/** Reloads the release, and the journal if it was already loaded. */
-export const requestReleaseRefresh = (state: ReleaseState): readonly EffectRequest[] => [
-	requestTriage(state),
-	...(state.acts.value === null ? [] : [requestAuditEntries(state)]),
-];
-
-/** Loads the journal the first time the History tab is opened. */
-const ensureAuditEntries = (state: ReleaseState): NavigationUpdate => {
-	const {value, busy, problem} = state.acts;
-	return value === null && !busy && problem === null
-		? nextState({...state, acts: {...state.acts, busy: true}}, [requestAuditEntries(state)])
-		: nextState(state);
-};
-
 const ensureRevisionChanges = ({state, effects}: NavigationUpdate): NavigationUpdate => {
 	const history = state.opened.value?.history;
 	const changesOf = getLoadedRevisions(state)
@@ -79,7 +63,7 @@ export const loadActiveTab = (state: ReleaseState): NavigationUpdate => {
 		}
 
 		case 'history': {
-			return ensureHistoryDiff(ensureRevisionChanges(ensureAuditEntries(state)));
+			return ensureHistoryDiff(ensureRevisionChanges(nextState(state)));
 		}
 
 		case 'drift': {
@@ -115,14 +99,22 @@ export const openRecord = (state: ReleaseState, revision: number | null): Naviga
 export const openPlan = (state: ReleaseState, actionRequest: ActionRequest): Intent =>
 	openPlanFor(state.release, actionRequest, state.clientDeadOverride);
 
-/** Returns the highest revision number below the selected one, or null if there is none. */
-export const getPreviousRevisionNumber = (state: ReleaseState): number | null => {
-	const selected = getSelectedRevision(state)?.revision ?? null;
-	const olderRevisions = getLoadedRevisions(state).flatMap(({revision}) =>
-		revision !== null && selected !== null && revision < selected ? [revision] : [],
+function findRevisionBefore(state: ReleaseState, later: number | null): number | null {
+	const older = getLoadedRevisions(state).flatMap(({revision}) =>
+		revision !== null && later !== null && revision < later ? [revision] : [],
 	);
-	return olderRevisions.length === 0 ? null : Math.max(...olderRevisions);
-};
+	return older.length === 0 ? null : Math.max(...older);
+}
+
+/** Returns the highest revision number below the selected one, or null if there is none. */
+export const getPreviousRevisionNumber = (state: ReleaseState): number | null =>
+	findRevisionBefore(state, getSelectedRevision(state)?.revision ?? null);
+
+/** Compares a revision with the one before it. Returns null if there is none. */
+export function openChangesOf(state: ReleaseState, revision: number | null): Intent | null {
+	const before = findRevisionBefore(state, revision);
+	return revision === null || before === null ? null : openDiff(state, before, revision);
+}
 
 /** Returns null if the history has not loaded yet. */
 export const openDiff = (state: ReleaseState, first: number, second: number): Intent | null =>

@@ -1,8 +1,8 @@
-import type {AuditEntry} from '../../../audit/entries.ts';
 import type {ReleaseRow, Revision} from '../../../release/history/types.ts';
-import type {Finding, LogFacts} from '../../../triage/types.ts';
+import type {Finding, LogFacts, Triage} from '../../../triage/types.ts';
 import type {ChangesByRevision} from '../../state/diagnosis.ts';
 import type {DiffText, LoadedRelease, ReleaseName} from '../../state/effect.ts';
+import {estimateServerTime} from '../../state/environment.ts';
 import type {LockOverride, ReleaseTab} from '../../state/intent.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
@@ -20,22 +20,20 @@ export type ReleaseState = {
 	readonly log: LogFacts | null;
 	/** The revision to select once the history has loaded. */
 	readonly requestedRevision: number | null;
-	/** The rollback key was pressed before the release had loaded. */
-	readonly isRollbackQueued: boolean;
+	/** A key that was pressed before the release had loaded. */
+	readonly queued: 'rollback' | 'diff' | null;
 	readonly opened: LoadState<LoadedRelease>;
 	/** The release changed during a read. Restarting that read could keep it from finishing during a rollout. */
 	readonly isOutdated: boolean;
 	/** The user's confirmation that the Helm client of the pending revision is dead. */
 	readonly clientDeadOverride: LockOverride | null;
-	/** The indexes of the selected finding and line on the Triage tab. A null `line` selects the recommended option. */
-	readonly finding: number;
-	readonly line: number | null;
+	/** The index of the finding and the id of the line on the Triage tab. Each is null until the user chooses one. */
+	readonly finding: number | null;
+	readonly line: string | null;
 	/** The selected revision, which all other tabs display. It defaults to the latest. */
 	readonly history: Pick<ListPosition, 'cursor'>;
 	/** The revision number marked for comparison, if any. */
 	readonly marked: number | null;
-	/** Audit entries from the local journal, oldest first. They load when the History tab is first opened. */
-	readonly acts: LoadState<readonly AuditEntry[]>;
 	/** What each revision changed, and the records that were compared. */
 	readonly changes: LoadState<ChangesByRevision>;
 	readonly changesOf: string | null;
@@ -53,15 +51,14 @@ export const createReleaseState = (release: ReleaseName, row: ReleaseRow | null,
 	tab,
 	log: null,
 	requestedRevision: null,
-	isRollbackQueued: false,
+	queued: null,
 	opened: notLoaded,
 	isOutdated: false,
 	clientDeadOverride: null,
-	finding: 0,
+	finding: null,
 	line: null,
 	history: initialListPosition,
 	marked: null,
-	acts: notLoaded,
 	changes: notLoaded,
 	changesOf: null,
 	diff: {key: '', text: notLoaded},
@@ -91,4 +88,21 @@ export const getRecordSource = (state: ReleaseState): RecordSource | null => {
 };
 
 export const getSelectedFinding = (state: ReleaseState): Finding | null =>
-	state.opened.value?.triage.findings[state.finding] ?? null;
+	state.opened.value?.triage.findings[state.finding ?? 0] ?? null;
+
+/** The revision that a Helm client may still be working on. */
+export function getLockedRevision(state: ReleaseState): number | null {
+	const [latest] = getLoadedRevisions(state);
+	return state.opened.value?.triage.lock?.revision ?? (latest?.status === 'uninstalling' ? latest.revision : null);
+}
+
+/** Returns the diagnosis with the clock of its evidence advanced to the local time `now`, so that its ages run. */
+export function getCurrentTriage({opened: {value, at}}: ReleaseState, now: number): Triage | null {
+	if (value === null) {
+		return null;
+	}
+
+	const {triage, serverTimeIsFloor: floor} = value;
+	const time = estimateServerTime({time: triage.evidence.now, floor, at: at ?? now}, now);
+	return {...triage, evidence: {...triage.evidence, now: time}};
+}

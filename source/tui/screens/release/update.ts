@@ -25,16 +25,24 @@ import {filterLive, handleLiveCommand} from './live/update.ts';
 import {
 	goToRevision,
 	loadActiveTab,
+	openChangesOf,
 	openPlan,
 	openTab,
-	requestReleaseRefresh,
 	requestTriage,
 	withRecordUpdate,
 } from './navigation.ts';
 import {updateRecord} from './record/update.ts';
 import {askForReportPath, describeSavedFile} from './report.ts';
-import {getRecordSource, getSelectedFinding, getSelectedRevision, isWatchingLock, type ReleaseState} from './state.ts';
-import {findSuggestedAction, handleTriageCommand, keepTriageSelection} from './triage/model.ts';
+import {
+	getLockedRevision,
+	getRecordSource,
+	getSelectedFinding,
+	getSelectedRevision,
+	isWatchingLock,
+	type ReleaseState,
+} from './state.ts';
+import {findSuggestedAction, keepSelectedFinding} from './triage/lines.ts';
+import {handleTriageCommand} from './triage/update.ts';
 
 /** Opens the plan for the answer to an action's prompt. Returns null for other questions. */
 const handleActionAnswer = (
@@ -121,7 +129,7 @@ const searchActiveTab = (state: ReleaseState, text: string, context: ScreenConte
 };
 
 const promptForLockOverride = (state: ReleaseState): ReleaseUpdate => {
-	const revision = state.opened.value?.triage.lock?.revision ?? null;
+	const revision = getLockedRevision(state);
 	return revision === null
 		? nextState(state)
 		: withIntents(state, {kind: 'ask', question: buildLockOverridePrompt(state.release.name, revision)});
@@ -177,6 +185,11 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 			return withIntents(state, {kind: 'open-logs', release: state.release, owners});
 		}
 
+		case 'diff': {
+			const diff = openChangesOf(state, getSelectedRevision(state)?.revision ?? null);
+			return withIntents(state, diff ?? flash('The history has no older revision.'));
+		}
+
 		case 'report': {
 			return withIntents(state, askForReportPath(state.release, context.now));
 		}
@@ -194,7 +207,7 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 		}
 
 		case 'reload': {
-			return nextState(state, requestReleaseRefresh(state));
+			return nextState(state, [requestTriage(state)]);
 		}
 
 		case 'back': {
@@ -255,7 +268,7 @@ const handleTriageEffect = (
 		selectedRevision === null
 			? 0
 			: (opened.value?.history.revisions.findIndex(({revision}) => revision === selectedRevision) ?? 0);
-	const update = goToRevision({...keepTriageSelection(state, loaded), requestedRevision: null}, index);
+	const update = goToRevision({...keepSelectedFinding(state, loaded), requestedRevision: null}, index);
 	const text = `Revision ${selectedRevision} has no release record. This is the latest revision.`;
 	return index === -1 ? {...update, intents: [flash(text, 'wrong')]} : update;
 };
@@ -263,26 +276,27 @@ const handleTriageEffect = (
 const refreshIfOutdated = (update: ReleaseUpdate): ReleaseUpdate => {
 	const {state, effects, intents} = update;
 	return state.isOutdated && (!state.opened.busy || isWatchingLock(state))
-		? nextState({...state, isOutdated: false}, [...effects, ...requestReleaseRefresh(state)], intents)
+		? nextState({...state, isOutdated: false}, [...effects, requestTriage(state)], intents)
 		: update;
 };
 
 /** The key acts on the diagnosis and the selected revision, so it waits for them. */
-const openQueuedRollback = (update: ReleaseUpdate, context: ScreenContext): ReleaseUpdate => {
+const runQueuedCommand = (update: ReleaseUpdate, context: ScreenContext): ReleaseUpdate => {
 	const {state, effects, intents} = update;
-	if (!state.isRollbackQueued || (state.opened.value === null && state.opened.busy)) {
+	if (state.queued === null || (state.opened.value === null && state.opened.busy)) {
 		return update;
 	}
 
-	const settled = {...state, isRollbackQueued: false};
-	const opening = state.opened.value === null ? [] : handleReleaseCommand(settled, 'rollback', context).intents;
-	return nextState(settled, effects, [flash(''), ...intents, ...opening]);
+	const settled = {...state, queued: null};
+	const result =
+		state.opened.value === null ? nextState(settled) : handleReleaseCommand(settled, state.queued, context);
+	return nextState(result.state, [...effects, ...result.effects], [flash(''), ...intents, ...result.intents]);
 };
 
 const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: ScreenContext): ReleaseUpdate => {
 	switch (event.use) {
 		case 'triage-release': {
-			return openQueuedRollback(refreshIfOutdated(handleTriageEffect(state, event, context)), context);
+			return runQueuedCommand(refreshIfOutdated(handleTriageEffect(state, event, context)), context);
 		}
 
 		case 'read-drift': {
@@ -311,10 +325,6 @@ const handleReleaseEffect = (state: ReleaseState, event: EffectEvent, context: S
 			return withIntents(state, ...describeSavedFile(event.report, 'I'));
 		}
 
-		case 'read-acts': {
-			return nextState({...state, acts: applyEffectReport(state.acts, event.report, context.now)});
-		}
-
 		default: {
 			return updateRecordTab(state, {kind: 'effect', event}, context) ?? nextState(state);
 		}
@@ -332,10 +342,10 @@ function handleAnswer(
 	}
 
 	if (event.question === 'client-dead') {
-		const lock = state.opened.value?.triage.lock ?? null;
+		const revision = getLockedRevision(state);
 		const withOverride = {
 			...state,
-			clientDeadOverride: lock && {revision: lock.revision, reason: answer},
+			clientDeadOverride: revision === null ? null : {revision, reason: answer},
 			line: null,
 		};
 		return nextState(withOverride, [requestTriage(withOverride)]);
@@ -359,12 +369,13 @@ export const updateRelease = (state: ReleaseState, event: ScreenEvent, context: 
 		}
 
 		case 'verb': {
-			return event.verb === 'rollback' && state.opened.value === null
-				? withIntents(
-						{...state, isRollbackQueued: true},
-						flash('The plan will open when the release has loaded.'),
-					)
-				: handleReleaseCommand({...state, isRollbackQueued: false}, event.verb, context);
+			const {verb} = event;
+			if (state.opened.value === null && (verb === 'rollback' || verb === 'diff')) {
+				const text = `The ${verb === 'diff' ? verb : 'plan'} will open when the release has loaded.`;
+				return withIntents({...state, queued: verb}, flash(text));
+			}
+
+			return handleReleaseCommand({...state, queued: null}, verb, context);
 		}
 
 		case 'effect': {

@@ -1,5 +1,4 @@
 import {shortenAddress} from '../../../diff/condense.ts';
-import {nameKeys} from '../../keys/name-keys.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
 import type {EffectRequest, ReleaseName, RepairChoice} from '../../state/effect.ts';
 import {openPlanFor, type LockOverride} from '../../state/intent.ts';
@@ -32,7 +31,7 @@ const getRepairsBindings = (state: RepairsState): readonly Binding[] => {
 		repair === null
 			? 'no option is selected'
 			: repair.request === null
-				? `this option requires ${nameKeys(repair.needs ?? 'more input')}`
+				? `this option requires ${repair.needs ?? 'more input'}`
 				: null;
 	return [
 		...navigationBindings,
@@ -75,7 +74,7 @@ const toRepairRow = (repair: RepairChoice, current: boolean): RepairRowModel => 
 		detail: [
 			...evidence.map(text => `evidence: ${text}`),
 			effect,
-			...(needs === null ? [] : [`requires: ${nameKeys(needs)}`]),
+			...(needs === null ? [] : [`requires: ${needs}`]),
 		],
 		command,
 		current,

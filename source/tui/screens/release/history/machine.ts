@@ -6,7 +6,7 @@ import type {LoadedRelease} from '../../../state/effect.ts';
 import {withTone, type TonedText} from '../../../state/model.ts';
 import {inferReleaseTransitions} from '../../../state/state-machine.ts';
 import {getSelectedRevision, type ReleaseState} from '../state.ts';
-import {findSuggestedAction} from '../triage/model.ts';
+import {findSuggestedAction} from '../triage/lines.ts';
 
 /** The part of the state machine that concerns one revision: its path, and the actions from the current state. */
 

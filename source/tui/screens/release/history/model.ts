@@ -1,4 +1,3 @@
-import {formatAuditResult, type AuditEntry} from '../../../../audit/entries.ts';
 import type {ChangePhrase} from '../../../../diff/revision-changes.ts';
 import {getRevisionVerdict} from '../../../../health/verdict.ts';
 import {formatChartWithVersion} from '../../../../release/history/revisions.ts';
@@ -8,14 +7,14 @@ import {createStyledLine} from '../../../../shared/styled-line.ts';
 import {parseTimestamp, formatAge, formatDuration} from '../../../../shared/time.ts';
 import type {LoadedRelease} from '../../../state/effect.ts';
 import {estimateServerTime, isWideLayout, type ScreenContext} from '../../../state/environment.ts';
-import {tonesByStatus, withTone, type Tone, type TonedText} from '../../../state/model.ts';
+import {tonesByStatus, withTone, type TonedText} from '../../../state/model.ts';
 import {createChangesCell, buildTable, type Column, type TableModel, type ChangeList} from '../../../state/table.ts';
 import {toDiffRow, type DiffRow} from '../../../state/text-pane.ts';
 import {getComparedRevisions} from '../navigation.ts';
 import {getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
 import {drawRevisionPath} from './machine.ts';
 
-/** A revision, an action from the local journal, or a `note` about missing revisions. */
+/** A revision, or a `note` about missing revisions. */
 type HistoryRow = Partial<Record<'when' | 'took' | 'chart' | 'app' | 'writer' | 'revision' | 'note', string>> & {
 	readonly changes?: ChangeList;
 	readonly status?: TonedText;
@@ -46,51 +45,6 @@ const historyColumns: ReadonlyArray<Column<HistoryRow>> = [
 
 const toPhrases = (...texts: ReadonlyArray<string | null>): readonly ChangePhrase[] =>
 	texts.flatMap(text => (text ? [{text}] : []));
-
-const getAuditEntryTone = ({result, ended}: AuditEntry): Tone => {
-	if (ended === null) {
-		return 'attention';
-	}
-
-	return ['failed', 'late write'].includes(result ?? '') ? 'bad' : 'plain';
-};
-
-/** `now` must be the local time, because journal timestamps use the local clock. */
-const toAuditRow = (entry: AuditEntry, now: number): HistoryRow => {
-	const began = parseTimestamp(entry.began);
-	const ended = parseTimestamp(entry.ended);
-	return {
-		status: withTone(`◂ ${entry.action}`, 'accent'),
-		result: withTone(formatAuditResult(entry), getAuditEntryTone(entry)),
-		when: formatAge(began, now),
-		took: formatDuration(began === null || ended === null ? null : (ended - began) / 1000),
-		changes: {groups: [toPhrases(entry.person && `by ${entry.person}`, entry.about)]},
-	};
-};
-
-/**
- * Returns the creation times, clamped to descending order. A revision without a timestamp takes that of the next newer
- * one.
- */
-const getRevisionTimes = (revisions: ReadonlyArray<{readonly created: string | null}>): readonly number[] => {
-	let newerTime = Infinity;
-	return revisions.map(({created}) => {
-		newerTime = Math.min(newerTime, parseTimestamp(created) ?? newerTime);
-		return newerTime;
-	});
-};
-
-/** Returns the actions that ended at or after `since` and before `before`, newest first. */
-const findAuditEntriesBetween = (
-	auditEntries: readonly AuditEntry[],
-	{before, since}: {readonly before: number; readonly since: number},
-): readonly AuditEntry[] =>
-	auditEntries
-		.filter(({ended, began}) => {
-			const timestamp = parseTimestamp(ended ?? began) ?? -Infinity;
-			return timestamp < before && timestamp >= since;
-		})
-		.toReversed();
 
 export type HistoryModel = {
 	readonly kind: 'history';
@@ -234,25 +188,13 @@ export const selectHistory = (state: ReleaseState, {now, height, size}: ScreenCo
 	// Build only the rows within one screen of the cursor, so that long histories stay fast.
 	const from = Math.max(cursor - height, 0);
 	const rows: HistoryRow[] = [];
-	const auditEntries = state.acts.value ?? [];
-	const times = auditEntries.length === 0 ? [] : getRevisionTimes(revisions);
-	const getAuditRows = (before: number, since: number): readonly HistoryRow[] =>
-		findAuditEntriesBetween(auditEntries, {before, since}).map(entry => toAuditRow(entry, now));
-
 	for (const [offset, revision] of revisions.slice(from, cursor + height + 1).entries()) {
 		const index = from + offset;
-		rows.push(
-			...getAuditRows(times[index - 1] ?? Infinity, times[index] ?? Infinity),
-			toRevisionRow(revision, state, time),
-		);
+		rows.push(toRevisionRow(revision, state, time));
 		const gap = findRevisionGap(revision.revision, revisions[index + 1]?.revision ?? null);
 		if (gap !== null) {
 			rows.push(gap);
 		}
-	}
-
-	if (cursor + height + 1 >= revisions.length) {
-		rows.push(...getAuditRows(times.at(-1) ?? Infinity, -Infinity));
 	}
 
 	const current = revisions[cursor];
@@ -266,7 +208,6 @@ export const selectHistory = (state: ReleaseState, {now, height, size}: ScreenCo
 		warnings: [
 			...(revisions.some(({completed}) => completed !== false) ? [] : ['No revision was deployed successfully.']),
 			...loadedRelease.history.anomalies.map(({message}) => message),
-			...(state.acts.problem === null ? [] : [`Cannot read the local journal: ${state.acts.problem.message}`]),
 			...(state.changes.problem === null ? [] : [state.changes.problem.message]),
 		],
 		detail: current === undefined ? '' : formatRevisionDetails(current, loadedRelease.triage.target.passedOver),

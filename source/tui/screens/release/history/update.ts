@@ -4,15 +4,7 @@ import {flash} from '../../../state/intent.ts';
 import {nextState, withIntents, type ScreenUpdate} from '../../../state/screen.ts';
 import {getScrollDistance} from '../../../state/scroll.ts';
 import {inferReleaseTransitions} from '../../../state/state-machine.ts';
-import {
-	getComparedRevisions,
-	getPreviousRevisionNumber,
-	goToRevision,
-	loadActiveTab,
-	openDiff,
-	openPlan,
-	openTab,
-} from '../navigation.ts';
+import {getComparedRevisions, goToRevision, loadActiveTab, openDiff, openPlan, openTab} from '../navigation.ts';
 import {getOlderSelection, getLoadedRevisions, getSelectedRevision, type ReleaseState} from '../state.ts';
 
 type HistoryUpdate = ScreenUpdate<ReleaseState>;
@@ -31,12 +23,6 @@ const toggleRevisionMark = (state: ReleaseState): HistoryUpdate => {
 				flash(`Marked revision ${selected}. The diff now compares with it.`),
 			)
 		: {...loadActiveTab({...state, marked: null}), intents: [diff]};
-};
-
-const diffWithPrevious = (state: ReleaseState): HistoryUpdate => {
-	const [selected, before] = [getSelectedRevision(state)?.revision ?? null, getPreviousRevisionNumber(state)];
-	const diff = selected === null || before === null ? null : openDiff(state, before, selected);
-	return diff === null ? nextState(state) : withIntents(state, diff);
 };
 
 /** Returns null if the History tab does not handle the command. */
@@ -64,10 +50,6 @@ export const handleHistoryCommand = (
 
 		case 'mark': {
 			return toggleRevisionMark(state);
-		}
-
-		case 'diff': {
-			return diffWithPrevious(state);
 		}
 
 		case 'machine': {

@@ -1,16 +1,9 @@
 import type {ReactElement} from 'react';
 import {safeText} from '../../../../shared/safe-text.ts';
+import {renderPaneTitle} from '../../../components/bars.ts';
 import {renderDiffRows} from '../../../components/diff.ts';
 import {clipLines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
-import {
-	line,
-	gap,
-	blankLine,
-	renderHeading,
-	type LineSpec,
-	type SafeModel,
-	type ViewProperties,
-} from '../../../components/span.ts';
+import {line, gap, blankLine, type LineSpec, type SafeModel, type ViewProperties} from '../../../components/span.ts';
 import {SplitPane} from '../../../components/split-pane.tsx';
 import {renderTable} from '../../../components/table.ts';
 import type {Glyphs} from '../../../theme.ts';
@@ -45,7 +38,7 @@ function renderRevisions(
 function renderDetails({detail, diff}: Model, columns: number, height: number): LineSpec[] {
 	const description = clipLines(renderParagraph(detail, columns), height > 12 ? 8 : 3);
 	const rows = diff?.rows.filter(row => height > 12 || row.text !== '' || row.diff !== undefined) ?? [];
-	const changes = diff === null ? [] : [renderHeading(diff.title), ...renderDiffRows(rows, columns)];
+	const changes = diff === null ? [] : [renderPaneTitle(diff.title, columns), ...renderDiffRows(rows, columns)];
 	return clipLines([...description, ...(height > 12 ? [blankLine] : []), ...changes], height);
 }
 

@@ -1,17 +1,9 @@
 import type {ReactElement} from 'react';
 import {safeLiteral, type SafeText} from '../../../../shared/safe-text.ts';
-import {truncateEnd, truncateMiddle} from '../../../../shared/text-layout.ts';
+import {truncateEnd} from '../../../../shared/text-layout.ts';
+import {renderPaneTitle} from '../../../components/bars.ts';
 import {clipLines, renderParagraph, renderPinnedLayout} from '../../../components/lines.tsx';
-import {
-	blankLine,
-	gap,
-	line,
-	piece,
-	renderHeading,
-	type LineSpec,
-	type SafeModel,
-	type ViewProperties,
-} from '../../../components/span.ts';
+import {blankLine, type LineSpec, type SafeModel, type ViewProperties} from '../../../components/span.ts';
 import {SplitPane} from '../../../components/split-pane.tsx';
 import {renderTable} from '../../../components/table.ts';
 import type {Glyphs} from '../../../theme.ts';
@@ -48,7 +40,7 @@ export function renderLog(log: Model['log'], columns: number, height: number): L
 		}
 	}
 
-	return [line(gap(1), piece(truncateMiddle(log.title, columns - 2), 'quiet')), ...lines];
+	return [renderPaneTitle(log.title, columns), ...lines];
 }
 
 /** The log usually has the cause, so events get at most a third of the rows unless it leaves more. */
@@ -62,7 +54,7 @@ export function renderResourceDetails(
 		texts.flatMap(text => renderParagraph(text, columns, {hanging: 3}));
 	const withSpace = (lines: readonly LineSpec[]): LineSpec[] => (lines.length === 0 ? [] : [...lines, ...space]);
 	const reason = withSpace(clipLines(wrap(details), log === null ? height : Math.ceil(height / 2)));
-	const warnings = events.length === 0 ? [] : [line(gap(1), piece(safeLiteral('Events'), 'quiet')), ...wrap(events)];
+	const warnings = events.length === 0 ? [] : [renderPaneTitle(safeLiteral('Events'), columns), ...wrap(events)];
 	const rows = height - reason.length;
 	const reserved = rows < 6 ? 0 : Math.min(warnings.length + space.length, Math.floor(rows / 3));
 	const top = [...reason, ...withSpace(renderLog(log, columns, rows - reserved))];
@@ -70,7 +62,7 @@ export function renderResourceDetails(
 }
 
 function renderDetails(model: Model, columns: number, height: number): LineSpec[] {
-	const heading = height > 12 ? [renderHeading(model.title), blankLine] : [];
+	const heading = height > 12 ? [renderPaneTitle(model.title, columns)] : [];
 	return [...heading, ...renderResourceDetails(model, columns, height - heading.length)];
 }
 

@@ -1,0 +1,109 @@
+import {describe, expect, it} from 'vitest';
+import {getActiveBindings, getTopScreen} from '../../../source/tui/root/state.ts';
+import type {KeyCommand} from '../../../source/tui/keys/table.ts';
+import {releaseTabs, type ReleaseTab} from '../../../source/tui/state/intent.ts';
+import {finding, option, question, releaseList, type Condition} from '../../support/ui/conditions.ts';
+import {demoSession} from '../../support/ui/demo-session.ts';
+import {openInTest} from '../../support/ui/open-in-test.ts';
+
+const screen = (kind: string): Condition => ({name: kind, isMet: root => getTopScreen(root).state.kind === kind});
+
+const tab = (name: ReleaseTab): Condition => ({
+	name,
+	isMet(root) {
+		const {state} = getTopScreen(root);
+		return (
+			state.kind === 'release' && state.tab === name && state.opened.value !== null && root.screens.length === 2
+		);
+	},
+});
+
+const workingKey = (command: KeyCommand): Condition => ({
+	name: `the key for ${command}`,
+	isMet: root => getActiveBindings(root).some(({verb, unavailable}) => verb === command && unavailable === null),
+});
+
+async function openDemo(name: string, changes: Parameters<typeof demoSession>[0] = {}) {
+	const {session, clock} = await demoSession(changes, undefined, '../demo/recording');
+	const ui = openInTest(session);
+	await ui.see(releaseList);
+	ui.type(`/${name}\r`);
+	await ui.see(name);
+	ui.press('open');
+	await ui.see(tab('decision'));
+	return {ui, clock};
+}
+
+describe('Triage tab', () => {
+	it('shows the state, the blamed change and the guided command, and lets the ages run', async () => {
+		const {ui, clock} = await openDemo('payments/fraud');
+		await ui.see('✖ down', '1Gi → 64Mi', 'helm-triage rollback fraud 3', '▸ 6m');
+		expect(await ui.frame()).not.toMatch(/Avoid|Undo|\(certain\)/v);
+		await clock.pass(120_000);
+		await ui.see('▸ 8m');
+		ui.press('fold');
+		await ui.see(screen('evidence'), 'exit code 137');
+	});
+
+	it('does not call a release with old configuration blocked', async () => {
+		const {ui} = await openDemo('search/suggest');
+		expect(await ui.frame()).toMatch(/^.* at risk /v);
+	});
+
+	it("names Helm's flag in a description of Helm, not a key that the screen refuses", async () => {
+		const {ui} = await openDemo('shop/reviews');
+		await ui.see('--force-conflicts');
+		expect(await ui.frame()).not.toMatch(/press F/iv);
+	});
+
+	it('asks whether the client of a recent uninstall has stopped, and then offers the repairs', async () => {
+		const {ui} = await openDemo('preview/web-pr-1482', {staleAfter: 7 * 86_400});
+		await ui.see(finding('operation-in-progress'), workingKey('client-dead'));
+		ui.press('client-dead');
+		await ui.see(question);
+		ui.type('it was killed\r');
+		await ui.see(option('uninstall'));
+	});
+});
+
+describe('keys of a release', () => {
+	it('open the diff of the blamed revision, the logs and the tabs from any of its screens', async () => {
+		const {ui} = await openDemo('payments/fraud');
+		ui.key('d');
+		await ui.see(screen('diff'), '3 → 4');
+		ui.key('l');
+		await ui.see(screen('logs'));
+		ui.key('3');
+		await ui.see(tab('live'));
+		ui.key('d');
+		await ui.see(screen('diff'), '3 → 4');
+	});
+
+	it('are listed in help only if they work, with the rare actions in a menu', async () => {
+		const {ui} = await openDemo('payments/fraud');
+		ui.press('help');
+		await ui.see('Keys: Triage tab', 'OOMKilled', 'actions');
+		expect(await ui.frame()).not.toMatch(/client is dead|uninstall/v);
+		ui.press('back', 'actions');
+		await ui.see('uninstall');
+		expect(await ui.frame()).not.toContain('unavailable');
+	});
+
+	it('scroll in help on the smallest terminal, over every tab', async () => {
+		const {ui} = await openDemo('payments/fraud');
+		ui.resize({columns: 40, rows: 10});
+		for (const name of releaseTabs) {
+			ui.press(`tab-${name}`, 'help', 'last');
+			await ui.see('ctrl-c');
+			ui.press('back');
+			await ui.gone('Keys:');
+		}
+	});
+
+	it('leave writes out of the menu of a read-only session', async () => {
+		const {ui} = await openDemo('payments/fraud', {readOnly: true});
+		ui.press('actions');
+		await ui.see('backups');
+		expect(await ui.frame()).not.toContain('uninstall');
+	});
+});
