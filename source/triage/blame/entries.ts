@@ -99,8 +99,10 @@ function compareRevision({facts, release, revision, baseline}: RevisionEntry): E
 		...listAllChanges(facts, pair),
 	]);
 	const listed = ranked.slice(0, maxListedChanges);
+	// Either revision may be older than the recent ones.
+	const between = start === -1 ? [] : all.slice(start! + 1, end === -1 ? undefined : end);
 	const changes =
-		listed.length === 0 ? [] : describeRevisionChanges(facts, listed, baseline, all.slice(start, end)).changes;
+		listed.length === 0 ? [] : describeRevisionChanges(facts, listed, baseline, [revision, ...between]).changes;
 	return {
 		changes: changes.map(change => ({...change, ...(release && {release})})),
 		omitted: ranked.length - listed.length,
