@@ -33,7 +33,7 @@ await mkdir(folder, {recursive: true});
 await ui.see('● live', 'OOMKilled', 'unreadable');
 ui.press('first');
 await passSeconds(8);
-await capture(3, 'Suggested', '✔');
+await capture(3, 'Roll back to revision 3', 'working');
 await save('releases', 'The release list, with an outage at the top');
 
 ui.press('open');

@@ -40,11 +40,14 @@ export const createUnknownCommandError = (name: string, commands: readonly strin
 
 const hasTerminal = ({host}: CliRuntime): boolean => host.stdinIsTerminal && host.stdout.isTerminal;
 
+/** A dumb terminal, such as an editor's shell, cannot move its cursor. */
+const isDumbTerminal = ({host}: CliRuntime): boolean => host.environment['TERM'] === 'dumb';
+
 /** The UI reads its color setting from the environment only. */
 const withColorSetting = (options: SessionOptions, flags: FlagValues): SessionOptions =>
 	flags.isSet('no-color') ? {...options, environment: {...options.environment, NO_COLOR: '1'}} : options;
 
-/** Handles a command line without a command: opens the UI on the release list. */
+/** Handles a command line without a command: opens the UI on the release list, or prints it on a dumb terminal. */
 export const openTerminalUi = async (
 	tokens: readonly string[],
 	commands: readonly string[],
@@ -62,6 +65,11 @@ export const openTerminalUi = async (
 	const options = unwrap(parseSessionOptions(flags, host.environment));
 	if (!hasTerminal(run)) {
 		return output.problem(noTerminalError);
+	}
+
+	if (isDumbTerminal(run)) {
+		const {listCommand} = await import('./commands/list.ts');
+		return invokeCommand(listCommand, tokens, run);
 	}
 
 	const session = unwrap(await backends.compose(options));
@@ -123,7 +131,8 @@ export const openRelease = async (
 		return output.problem(mayBeCommand ? createUnknownCommandError(name, commands, found.problem) : found.problem);
 	}
 
-	if (found.value === null || !hasTerminal(run) || flags.given('output') || flags.given('log')) {
+	const canDraw = hasTerminal(run) && !isDumbTerminal(run);
+	if (found.value === null || !canDraw || flags.given('output') || flags.given('log')) {
 		// Reuse the session: standard input can be read only once, and a login may have prompted.
 		return invokeCommand(
 			status,

@@ -1,8 +1,6 @@
 /** Decides what the findings mean for a release and each of its workloads: failing, working or unknown. */
-import type {TriagedState} from '../health/release-state.ts';
 import {failing, findWorstVerdict, unknown, working, type Verdict} from '../health/verdict.ts';
 import {getLastRevision} from '../release/history/revisions.ts';
-import type {History} from '../release/history/types.ts';
 import {capitalize, joinWithAnd} from '../shared/format.ts';
 import {formatResource, toReference} from './causes/cause.ts';
 import type {Cause} from './causes/types.ts';
@@ -190,25 +188,4 @@ export function judgeRelease(
 				)}.`,
 		),
 	};
-}
-
-const statesByVerdict = {failing: 'needs', unknown: 'unchecked', working: 'fine'} as const;
-
-/** The state that a finding implies. By default this is the first one, and so the state of the release. */
-export function getTriagedState(
-	{findings, observed, verdict}: Triage,
-	history: History,
-	finding = findings[0],
-): TriagedState {
-	if (finding !== undefined && finding.severity !== 'info') {
-		const isFailing = finding === findings[0] && observed.status === 'failing';
-		const isCritical = finding.severity === 'critical' && finding.confidence !== 'cannot-tell';
-		return isFailing || isCritical ? 'needs' : 'findings';
-	}
-
-	if (verdict === 'held') {
-		return 'running';
-	}
-
-	return history.revisions[0]?.status === 'uninstalled' ? 'gone' : statesByVerdict[observed.status];
 }

@@ -59,6 +59,7 @@ export const runTui = async (
 	const shutdown = new AbortController();
 	const glyphs = getGlyphs(supportsUnicode(environment));
 	const show = createModelSanitizer(session.redactor, glyphs.draw);
+	const isScreenReaderEnabled = environment['INK_SCREEN_READER'] === 'true';
 	let controls: AppControls | null = null;
 	let lastUpdateMs = clock.now();
 
@@ -155,11 +156,13 @@ export const runTui = async (
 					...(session.clientDead !== null &&
 						error === null && {clientDead: {reason: session.clientDead, release, at: clock.now()}}),
 					contexts,
+					isScreenReaderEnabled,
 				},
 				getTerminalSize(terminal),
 				clock.now(),
 			),
-			isMouseEnabled: !['0', 'off', 'false'].includes(environment['HELM_TRIAGE_MOUSE'] ?? ''),
+			isMouseEnabled:
+				!isScreenReaderEnabled && !['0', 'off', 'false'].includes(environment['HELM_TRIAGE_MOUSE'] ?? ''),
 			flash: error === null ? null : {tone: 'wrong', text: error, at: clock.now()},
 		},
 		update: updateRoot,
@@ -198,7 +201,9 @@ export const runTui = async (
 	const instance = render(renderApp(), {
 		stdout,
 		stdin: input.keyboard,
-		alternateScreen: true,
+		isScreenReaderEnabled,
+		// A screen reader reviews the scrollback, which the alternate screen lacks.
+		alternateScreen: !isScreenReaderEnabled,
 		incrementalRendering: true,
 		// By default, Ink disables interactive mode when CI is set, even on a terminal.
 		interactive: stdout.isTTY,

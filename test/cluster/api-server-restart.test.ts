@@ -34,15 +34,15 @@ it('keeps the UI and watch running while kube-apiserver is killed and started ag
 	const see = async (text: string) => until(text, async () => written.stdout.includes(text), 120);
 	const flags = ['--watch-for=5m', '--request-timeout=5s', `--kubeconfig=${cluster.kubeconfigs.reader}`];
 	const watching = main(['watch', `${trial.namespace}/web`, ...flags], host);
-	await ui.see('1 healthy', '● live');
+	await ui.see('1 working', '● live');
 	await see('Following web');
 
 	await cluster.restartApiServer(async () => {
 		await ui.see('offline since');
-		await ui.gone('✔', '1 healthy');
+		await ui.gone('working');
 		await see('Cannot read the release; retrying.');
 	});
-	await ui.see('1 healthy', '● live');
+	await ui.see('1 working', '● live');
 
 	trial.startHelm(4, ['upgrade', 'web', chart('fixable'), '--set=memory=64Mi', '--wait']);
 	await see('Cause: Deployment/web keeps crashing');

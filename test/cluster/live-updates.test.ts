@@ -57,10 +57,10 @@ it.each(sample(majors.toReversed()))(
 			const ui = await openUi(trial, major);
 			await ui.see('No Helm releases found', '● live');
 			await Promise.all([deploy(trial, major, 'api'), deploy(trial, major, 'web')]);
-			await seeRows(ui, /✔ \S+api +deployed +1\/1.*\n +✔ \S+web/v);
+			await seeRows(ui, /working +\S+api +deployed +1\/1.*\n +working +\S+web/v);
 
 			await deploy(trial, major, 'web', 'crash');
-			await seeRows(ui, /PROBLEM *\n▸✖ \S+web +deployed +1\/1 \+1 bad +2 .*CrashLoopBackOff/v);
+			await seeRows(ui, /PROBLEM *\n▸ blocked +\S+web +deployed +1\/1 +2 .*crash loop/v);
 
 			ui.press('open');
 			await ui.see('1 Triage', 'CrashLoopBackOff', 'web:1.8', 'web:1.9', 'Roll back to revision 1');
@@ -79,7 +79,7 @@ it.each(sample(majors.toReversed()))(
 			ui.press('back');
 			await ui.see('1 Triage');
 			ui.press('back');
-			await seeRows(ui, /2 healthy[\s\S]*▸✔ \S+web +deployed +1\/1 +3 /v);
+			await seeRows(ui, /2 working[\s\S]*▸ working +\S+web +deployed +1\/1 +3 /v);
 
 			// An open release follows changes too.
 			ui.press('open');
@@ -90,14 +90,14 @@ it.each(sample(majors.toReversed()))(
 );
 
 it.runIf(isFullRun())(
-	'polls without permission to watch, and shows no tick without permission to list workloads',
+	'polls without permission to watch, and calls nothing working without permission to list workloads',
 	inTrial(async trial => {
 		await trial.kubectl(['create', 'role', 'records', '--verb=get,list', '--resource=secrets']);
 		await trial.kubectl(['create', 'rolebinding', 'records', '--role=records', '--user=on-call']);
 		const ui = await openUi(trial, 4, 'on-call');
 		await ui.see('○ polling', 'Health is incomplete');
 		await deploy(trial, 4, 'web');
-		await seeRows(ui, /▸· \S+web +deployed +· +1 /v);
+		await seeRows(ui, /▸ (?:·|unknown) +\S+web +deployed +· +1 /v);
 	}),
 );
 
@@ -116,7 +116,7 @@ describe('the UI under faults', () => {
 		inTrial(async trial => {
 			const {proxy, openProxiedUi} = await deployBehindProxy(trial);
 			const ui = await openProxiedUi();
-			await ui.see('1 healthy', '● live');
+			await ui.see('1 working', '● live');
 			ui.press('open');
 			await ui.see('✔ working', 'Checked');
 
@@ -124,7 +124,7 @@ describe('the UI under faults', () => {
 			await ui.see('offline since', 'current health is unknown');
 			ui.press('back');
 			await ui.see('Reconnecting:');
-			await ui.gone('✔', '1 healthy');
+			await ui.gone('working');
 			ui.press('open');
 
 			await deploy(trial, 4, 'web', 'crash');
@@ -140,7 +140,7 @@ describe('the UI under faults', () => {
 			await proxy.start();
 			await ui.see('1 Triage', 'CrashLoopBackOff', '● live');
 			ui.press('back');
-			await seeRows(ui, /✖ \S+web +deployed +1\/1 \+1 bad +2 /v);
+			await seeRows(ui, /blocked +\S+web +deployed +1\/1 +2 /v);
 		}),
 	);
 
@@ -152,7 +152,7 @@ describe('the UI under faults', () => {
 		inTrial(async trial => {
 			const {proxy, openProxiedUi} = await deployBehindProxy(trial, 'crash');
 			const ui = await openProxiedUi();
-			await ui.see('CrashLoopBackOff', '● live');
+			await ui.see('crash loop', '● live');
 			proxy.setFault(url => (pattern.test(url) && !url.includes('watch=true') ? code : null));
 			ui.press('open');
 			await ui.see('1 Triage', notice);

@@ -45,7 +45,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 		});
 		const ui = open(session, {timeoutMs: 120_000, size: {columns: 80, rows: 40}});
 		try {
-			await ui.see('screen', 'pending-upgrade', 'may be running');
+			await ui.see('screen', 'pending-upgrade', 'locked');
 			ui.press('filter');
 			ui.type('screen\r');
 			await ui.see('1 of 2');

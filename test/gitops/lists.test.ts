@@ -63,7 +63,7 @@ describe('the UI', () => {
 	it('lists and opens a HelmRelease without records', async () => {
 		const {session} = await openRecording('no-revision');
 		const ui = openInTest(session);
-		await ui.see('6 need attention', 'no record');
+		await ui.see('6 blocked', 'no record');
 		ui.press('open');
 		await ui.see('Flux cannot read the values');
 	});
@@ -71,7 +71,7 @@ describe('the UI', () => {
 	it('follows a HelmRelease and the pods in its target namespace', async () => {
 		const backend = await openRecording('target-namespace', {namespace: 'shop'});
 		const ui = openInTest(backend.session);
-		await ui.see('1 not triaged', '1/1', 'runs in apps');
+		await ui.see('1 to check', '1/1');
 		await runConfirmed(['flux', 'web', 'suspend'], backend);
 		await backend.clock.pass(2000);
 		await ui.see('Flux suspended');

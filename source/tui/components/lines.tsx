@@ -1,5 +1,5 @@
 import chalk from 'chalk';
-import {Box, measureElement, Text, Transform, type DOMElement} from 'ink';
+import {Box, measureElement, Text, Transform, useIsScreenReaderEnabled, type DOMElement} from 'ink';
 import {createContext, memo, useContext, useLayoutEffect, useRef, type ReactElement} from 'react';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
@@ -77,6 +77,18 @@ const styleSelectedLine = (pieces: readonly TextPiece[], palette: ReturnType<typ
 /** Ink expands tabs and places zero-width characters itself. */
 const needsInkLayoutPattern = /[\p{Control}\p{Default_Ignorable_Code_Point}\p{Mark}]/u;
 
+/** Rules, tree branches and the cursor only draw, and padding would be read as blanks. */
+const drawingPattern = /[\s▸\u{2500}-\u{257F}]+/gu;
+
+function toSpokenText({pieces, selected}: LineSpec): string {
+	const text = pieces
+		.map(part => part.text)
+		.join('')
+		.replaceAll(drawingPattern, ' ')
+		.trim();
+	return selected === true && text !== '' ? `selected: ${text}` : text;
+}
+
 /**
  * A line is already cut to its width, so Ink only lays out a placeholder, which `Transform` replaces. Measuring and
  * caching the text of every row took most of a frame on a large terminal.
@@ -85,6 +97,10 @@ export const Line = memo(
 	({spec, columns}: LineProperties): ReactElement => {
 		const {draw} = useGlyphs();
 		const palette = usePalette();
+		if (useIsScreenReaderEnabled()) {
+			return <Text>{toSpokenText(spec)}</Text>;
+		}
+
 		// Glyphs are converted twice: ASCII replacements can change the width, and truncation adds an ellipsis.
 		const pieces = truncatePieces(
 			spec.pieces.map(part => (draw(part.text) === part.text ? part : piece(draw(part.text), part.tone))),
@@ -110,9 +126,7 @@ export const Line = memo(
 		return needsInkLayoutPattern.test(plain) ? (
 			<Text wrap="truncate">{output}</Text>
 		) : (
-			<Transform accessibilityLabel={plain} transform={() => output}>
-				{' '}
-			</Transform>
+			<Transform transform={() => output}> </Transform>
 		);
 	},
 	(before, after) =>

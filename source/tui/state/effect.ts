@@ -24,7 +24,7 @@ import type {StyledLine} from '../../shared/styled-line.ts';
 import type {RepairSuggestion} from '../../triage/detect/records/repairs/offer.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
 import type {AnnotationRequest, ValuesAnnotations} from '../../values/inspect.ts';
-import type {Diagnosis, ChangesByRevision} from './diagnosis.ts';
+import type {ListedDiagnosis, ChangesByRevision} from './diagnosis.ts';
 import type {TonedText} from './model.ts';
 import type {RecordRequest, RecordText} from './record.ts';
 
@@ -54,7 +54,10 @@ export type EffectSignatures = {
 	'watch-health': {readonly input: WatchHealthInput; readonly value: HealthUpdate};
 	/** Decodes the latest record of each row and rebuilds the rows. */
 	'check-releases': {readonly input: {readonly rows: readonly ReleaseRow[]}; readonly value: readonly ReleaseRow[]};
-	'summarize-release': {readonly input: ReleaseName; readonly value: Diagnosis};
+	'summarize-release': {
+		readonly input: ReleaseName & {readonly isSelected: boolean};
+		readonly value: ListedDiagnosis;
+	};
 	'triage-release': {
 		readonly input: ReleaseName & {
 			readonly clientDead: string | null;

@@ -65,6 +65,8 @@ export type UiSettings = {
 	readonly protection?: ProtectionConfig;
 	/** The `--client-dead` reason, the release named on the command line and the local start time. */
 	readonly clientDead?: {readonly reason: string; readonly release: ReleaseName | null; readonly at: number};
+	/** A screen reader gets no pane that follows the cursor of the list. */
+	readonly isScreenReaderEnabled?: boolean;
 	/** The contexts to switch to, or why that is not possible. Absent without a cluster. */
 	readonly contexts?: Result<readonly KubeContext[]> | undefined;
 };

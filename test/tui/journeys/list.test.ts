@@ -15,34 +15,67 @@ describe('release list', () => {
 	it('selects the best match of a filter', async () => {
 		const {ui} = await openDemo();
 		ui.type('jjjjjj/api\r');
-		await ui.see('/ api: ', '▸✖ payments/api');
+		await ui.see('/ api: ', '▸ blocked  payments/api');
 	});
 
-	it('previews the diagnosis and the last revisions', async () => {
-		const {ui, clock} = await openDemo(160);
+	it.each([120, 160])('shows the Triage tab of the selected release at %i columns', async columns => {
+		const {ui, clock} = await openDemo(columns);
 		ui.type('/payments/fraud\r');
-		await passUntil(ui, clock, 'Suggested: Roll back to revision 3');
-		await ui.see('64Mi', 'CHANGES');
+		await passUntil(ui, clock, 'Roll back to revision 3');
+		await ui.see('64Mi', 'PROBLEM');
+		const frame = await ui.frame();
+		expect(frame.match(/^▸|│▸/gmv)).toHaveLength(1);
 	});
 
-	it('calls a release healthy only after triage, which also finds what ready pods hide', async () => {
+	it('calls a release working only after triage', async () => {
 		const {ui, clock} = await openDemo();
-		ui.type('/reviews\r');
-		await ui.see('1 not triaged', '· shop/reviews');
-		await passUntil(ui, clock, '1 needs attention');
-		await ui.see('✖ shop/reviews');
-		ui.press('back');
-		await ui.gone('/ reviews');
 		ui.type('/shop/catalog\r');
-		await passUntil(ui, clock, '✔ shop/catalog');
+		await ui.see('1 to check');
+		await passUntil(ui, clock, '1 working');
+	});
+
+	it('finds a blocked release below the fold without scrolling', async () => {
+		const {ui, clock} = await openDemo();
+		expect(await ui.frame()).not.toContain('shop/reviews');
+		await passUntil(ui, clock, 'other owner');
+		expect(await ui.frame()).toMatch(/blocked +shop\/reviews/v);
 	});
 
 	it('takes over the diagnosis of a release that was opened', async () => {
 		const {ui} = await openDemo();
 		ui.type('/reviews\r\r');
 		await ui.see('Options');
-		ui.type('q');
-		await ui.see('1 needs attention', '✖ shop/reviews');
+		ui.press('back');
+		await ui.see('1 blocked', 'other owner');
+	});
+
+	it('does not call a release blocked whose pods only run an old configuration', async () => {
+		const {ui, clock} = await openDemo();
+		ui.type('/search/suggest\r');
+		await passUntil(ui, clock, 'stale config');
+		await ui.see('1 at risk');
+		ui.press('open');
+		await ui.see('Options', 'at risk');
+		expect(await ui.frame()).not.toContain('blocked');
+	});
+
+	it('opens the diff and the tabs of the selected release', async () => {
+		const {ui, clock} = await openDemo();
+		ui.type('/payments/fraud\r');
+		ui.press('diff');
+		await passUntil(ui, clock, 'Revision 3 → 4');
+		ui.press('back');
+		await ui.see('PROBLEM');
+		ui.press('tab-history');
+		await ui.see('2 History', 'WHEN');
+	});
+
+	it('says that a first revision has no diff', async () => {
+		const {ui, clock} = await openDemo();
+		ui.type('/shop/catalog\r');
+		ui.press('diff');
+		await passUntil(ui, clock, 'no earlier revision');
+		await ui.see('PROBLEM');
 	});
 
 	it('spaces background triage by the requests that it made', async () => {

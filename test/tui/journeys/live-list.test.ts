@@ -5,20 +5,20 @@ import {demoSession} from '../../support/ui/demo-session.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {passUntil} from '../../support/ui/walk.ts';
 
-it('turns a release green when someone else fixes it, and keeps the cursor on it', async () => {
+it('calls a release working when someone else fixes it, and keeps the cursor on it', async () => {
 	const {session, clock} = await demoSession();
 	const ui = openInTest(session);
 	await ui.see('● live');
 	ui.type('/ns:search\r');
-	await ui.see('▸✖ search/indexer', '3 of 23');
+	await ui.see('▸ blocked  search/indexer', '3 of 23');
 	const rollback = drainSteps(
 		session.helm!.run(['rollback', 'indexer', '1', '--namespace=search'], new AbortController().signal),
 	);
 	await ui.frame();
 	await clock.pass(10_000);
 	expect(await rollback).toMatchObject({value: {exitCode: 0}});
-	await passUntil(ui, clock, '▸✔ search/indexer');
-	expect(await ui.frame()).toMatch(/search\/gateway.*\n▸/v);
+	await passUntil(ui, clock, '▸ working  search/indexer');
+	expect(await ui.frame()).toMatch(/^▸ working +search\/indexer/mv);
 });
 
 it('polls a store that cannot be watched, and recovers from outages by itself', async () => {
@@ -36,7 +36,7 @@ it('polls a store that cannot be watched, and recovers from outages by itself', 
 	await ui.see('Connection refused.');
 	isDown = false;
 	await clock.pass(1000);
-	await ui.see('○ polling', 'CrashLoopBackOff');
+	await ui.see('○ polling', 'crash loop');
 
 	isDown = true;
 	await clock.pass(6000);
@@ -47,9 +47,9 @@ it('polls a store that cannot be watched, and recovers from outages by itself', 
 	expect(await ui.frame()).not.toContain('Connection refused.');
 });
 
-it('shows no tick for a record that has not been decoded', async () => {
+it('calls no release working whose record has not been decoded', async () => {
 	const {session} = await demoSession();
 	const ui = openInTest({...session, store: {...session.store, read: async () => fail('forbidden', 'Denied.')}});
-	await ui.see('● live', '· legacy/crm');
-	expect(await ui.frame()).not.toContain('✔');
+	await ui.see('● live', 'legacy/crm');
+	expect(await ui.frame()).not.toContain('working');
 });

@@ -22,9 +22,9 @@ describe('mouse', () => {
 	it('selects and opens a row, switches tabs, scrolls and presses a hint', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
-		await ui.see('unreadable', 'CrashLoopBackOff');
+		await ui.see('unreadable', 'crash loop');
 		await click(ui, 'search/indexer');
-		await ui.see('▸✖ search/indexer');
+		await ui.see('▸ blocked  search/indexer');
 		await click(ui, 'search/indexer');
 		await click(ui, '2 History');
 		await ui.see('Revision 2 (');
@@ -37,13 +37,13 @@ describe('mouse', () => {
 	it('reads legacy reports as the mouse, not as keys', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
-		await ui.see('unreadable', 'CrashLoopBackOff');
+		await ui.see('unreadable', 'crash loop');
 		await ui.frame();
 		const row = ui.terminal.rows().findIndex(text => text.includes('search/indexer'));
 		// Column 36 is the letter D, which is the key for uninstall.
 		const position = `D${String.fromCodePoint(33 + row)}`;
 		ui.type(`\u{1B}[M ${position}\u{1B}[M#${position}`);
-		await ui.see('▸✖ search/indexer', 'RELEASE');
+		await ui.see('▸ blocked  search/indexer', 'RELEASE');
 	});
 
 	it('can be turned off, and is off after the UI exits', async () => {

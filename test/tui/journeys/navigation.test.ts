@@ -60,7 +60,7 @@ describe('release list', () => {
 	it('handles each of several rapid keystrokes once', async () => {
 		const list = await openReleaseList();
 		list.type('jjjjjkk');
-		await list.see('▸✖ data/postgres');
+		await list.see('▸ blocked  data/archive');
 	});
 });
 

@@ -1,10 +1,32 @@
 import {describe, expect, it} from 'vitest';
+import {runCli} from '../../cli/host.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {open} from '../../support/ui/drive.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
 describe('terminal handling', () => {
+	it.each([[[]], [['payments/fraud']]])('prints plain text for %j on a dumb terminal', async target => {
+		const {stdout} = await runCli([...target, '--demo'], {terminal: true, environment: {TERM: 'dumb'}});
+		expect(stdout).toContain('fraud');
+		expect(stdout).not.toContain('\u{1B}');
+	});
+
+	it('gives a screen reader text without drawing, and names the selected row', async () => {
+		const {session} = await demoSession();
+		const ui = openInTest(session, {
+			size: {columns: 160, rows: 50},
+			environment: {LANG: 'C.UTF-8', INK_SCREEN_READER: 'true'},
+		});
+		await ui.see('selected: down data/kafka');
+		ui.press('down');
+		await ui.see('selected: down payments/fraud');
+		expect(await ui.frame()).not.toMatch(/[─│▸]/v);
+		ui.press('open');
+		await ui.see('selected: ', 'Options');
+		expect(ui.terminal.written()).not.toContain('\u{1B}[?1049h');
+	});
+
 	it('fills the terminal height after every resize', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
@@ -57,7 +79,7 @@ describe('terminal handling', () => {
 	it('writes only ASCII without a UTF-8 locale', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {environment: {LANG: 'C', TERM: 'vt100'}});
-		await ui.see('>x  data/kafka', '.  legacy/wiki', '.. shop/cart', '* live');
+		await ui.see('> down     data/kafka', '.        legacy/wiki', '* live');
 		await openRelease(ui, 'payments/api');
 		await ui.see('> Roll back to revision 1');
 		ui.press('tab-history');

@@ -12,7 +12,7 @@ it('opens the release that causes the problem with one key', async () => {
 	const {upstream} = triage.findings[0]!;
 	expect(triage.recommended?.request).toMatchObject({action: 'rollback', release: upstream});
 	const ui = openInTest(session);
-	await ui.see('▸✖ payments/shop');
+	await ui.see('▸ down', 'payments/shop');
 	ui.press('open');
 	await ui.see('Open payments/cache');
 	ui.press('upstream');

@@ -1,6 +1,8 @@
 import {expect, it} from 'vitest';
 import type {RowWithHealth} from '../../../source/health/releases/rows.ts';
 import {filterReleaseRows} from '../../../source/tui/screens/releases/filter.ts';
+import {createStateLookup} from '../../../source/tui/screens/releases/row-state.ts';
+import {initialReleases} from '../../../source/tui/screens/releases/state.ts';
 import {createReleaseRow} from '../root/rows.ts';
 
 const rows: readonly RowWithHealth[] = [
@@ -27,7 +29,12 @@ const rows: readonly RowWithHealth[] = [
 	},
 ];
 
+const getState = createStateLookup(initialReleases, {now: null, nowIsFloor: true, staleAfter: 900});
+
 it.each([
+	['state:blocked', ['web', 'api']],
+	['down', ['failed-jobs']],
+	['locked !status:failed', ['api']],
 	['status:failed ns:prod', ['web']],
 	['status:failed,pending', ['web', 'api']],
 	['NAMESPACE:Prod', ['web', 'api']],
@@ -43,5 +50,5 @@ it.each([
 	['web deployed', []],
 	['constructor:x', []],
 ])('filters by %j', (filter, names) => {
-	expect(filterReleaseRows(rows, filter).map(({name}) => name)).toEqual(names);
+	expect(filterReleaseRows(rows, filter, getState).map(({name}) => name)).toEqual(names);
 });

@@ -2,24 +2,24 @@ import {isUnhealthy} from '../../../health/releases/evaluate.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import {ok} from '../../../shared/result.ts';
-import {summarizeRelease, type Diagnosis} from '../../state/diagnosis.ts';
+import {summarizeRelease, type ListedDiagnosis} from '../../state/diagnosis.ts';
 import type {EffectReport, LoadedRelease} from '../../state/effect.ts';
-import {isWideLayout, type ScreenContext} from '../../state/environment.ts';
+import type {ScreenContext} from '../../state/environment.ts';
 import {nextState} from '../../state/screen.ts';
-import {getSelectedRow, sortAndSetRows} from './rows.ts';
+import {getListLayout} from './layout.ts';
+import {getSelectedRow, getVisibleRows, sortAndSetRows} from './rows.ts';
 import {
 	debounceMs,
 	findDiagnosis,
-	getReleaseListHeight,
+	findPreview,
 	getRowVersion,
 	getWatchStatus,
-	hasProblem,
 	type DiagnosisEntry,
 	type ReleasesState,
 	type ListUpdate,
 } from './state.ts';
 
-/** Triages the visible releases one at a time, the selected one first. */
+/** Triages every release, one at a time: the selected one, then those on screen, then the rest. */
 
 /** The average rate of the API requests that nobody is waiting for. */
 const requestsPerSecond = 10;
@@ -29,16 +29,21 @@ const maxAgeMs = 300_000;
 
 const provisionalAgeMs = 30_000;
 
+const maxPreviews = 8;
+
 const startTriage = (
 	state: ReleasesState,
 	row: RowWithHealth,
 	priority: NonNullable<ReleasesState['triaging']>['priority'],
 	delayMs: number,
 ): ListUpdate =>
-	nextState(
-		{...state, triaging: {key: getReleaseRowKey(row), name: row.name, version: getRowVersion(row), priority}},
-		[{use: 'summarize-release', delayMs, input: {namespace: row.namespace, name: row.name}}],
-	);
+	nextState({...state, triaging: {key: getReleaseRowKey(row), version: getRowVersion(row), priority}}, [
+		{
+			use: 'summarize-release',
+			delayMs,
+			input: {namespace: row.namespace, name: row.name, isSelected: row === getSelectedRow(state)},
+		},
+	]);
 
 /** No watch reports that a new pod has lasted, so its release is triaged again. */
 function recheckProvisional(state: ReleasesState, visible: readonly RowWithHealth[], now: number): ListUpdate {
@@ -53,65 +58,75 @@ function recheckProvisional(state: ReleasesState, visible: readonly RowWithHealt
 	return nextState(state);
 }
 
-export function requestDiagnosis(state: ReleasesState, {size, height, now, backend}: ScreenContext): ListUpdate {
-	const {health, triaging, position, rows} = state;
+const isDue = (state: ReleasesState, row: RowWithHealth): boolean =>
+	state.usedAt - (findDiagnosis(state, row)?.at ?? -Infinity) > maxAgeMs;
+
+/** Whether the preview or the diff key waits for the selected release. */
+function isAwaited(state: ReleasesState, selected: RowWithHealth, context: ScreenContext): boolean {
+	if (!state.isDiffQueued && getListLayout(context).preview === null) {
+		return false;
+	}
+
+	const hasFailed = findDiagnosis(state, selected)?.result.ok === false;
+	return isDue(state, selected) || (!hasFailed && findPreview(state, selected) === undefined);
+}
+
+function findNextRow(state: ReleasesState, visible: readonly RowWithHealth[]): RowWithHealth | undefined {
+	// A crash loop changes its row all the time, and the row already shows that problem.
+	const needsTriage = (row: RowWithHealth): boolean =>
+		isDue(state, row) && (!isUnhealthy(row.health) || !state.diagnoses.has(getReleaseRowKey(row)));
+	const due = visible.filter(row => needsTriage(row));
+	return (
+		// Problems that the list cannot see by itself come first.
+		due.find(({status, health: {problem}}) => status === 'deployed' && problem === null) ??
+		due[0] ??
+		state.rows.find(row => needsTriage(row)) ??
+		state.sorted.find(row => needsTriage(row))
+	);
+}
+
+export function requestDiagnosis(state: ReleasesState, context: ScreenContext): ListUpdate {
+	const {health, triaging} = state;
 	if ((health.value === null && health.problem === null) || getWatchStatus(state).kind === 'offline') {
 		return nextState(state);
 	}
 
-	const isDue = (row: RowWithHealth): boolean =>
-		row.newest !== null && state.usedAt - (findDiagnosis(state, row)?.at ?? -Infinity) > maxAgeMs;
 	const selected = getSelectedRow(state);
-	const isAwaited = selected !== null && isWideLayout(size) && isDue(selected);
-	const isBusy = isAwaited
-		? triaging?.priority === 'awaited' && triaging.key === getReleaseRowKey(selected)
-		: triaging !== null && triaging.priority !== 'recheck';
-	if (isBusy) {
+	if (selected !== null && isAwaited(state, selected, context)) {
+		return triaging?.priority === 'awaited' && triaging.key === getReleaseRowKey(selected)
+			? nextState(state)
+			: startTriage(state, selected, 'awaited', state.isDiffQueued ? 0 : debounceMs);
+	}
+
+	if (triaging !== null && triaging.priority !== 'recheck') {
 		return nextState(state);
 	}
 
-	if (isAwaited) {
-		return startTriage(state, selected, 'awaited', debounceMs);
-	}
-
-	const visible = rows.slice(position.top, position.top + getReleaseListHeight(state, height));
-	const due = visible
-		.filter(row => isDue(row))
-		// A crash loop changes its row all the time, and the row already shows that problem.
-		.filter(row => !isUnhealthy(row.health) || !state.diagnoses.has(getReleaseRowKey(row)));
-	// Problems that the list cannot see by itself come first.
-	const row = due.find(({status, health: {problem}}) => status === 'deployed' && problem === null) ?? due[0];
+	const {now, backend} = context;
+	const visible = getVisibleRows(state, context);
+	const row = findNextRow(state, visible);
 	if (row === undefined) {
 		return triaging === null && backend === 'cluster' ? recheckProvisional(state, visible, now) : nextState(state);
 	}
 
-	return startTriage(
-		state,
-		row,
-		'background',
-		backend === 'cluster' ? Math.max(state.nextTriageAt - now, 1000) : debounceMs,
-	);
+	const delayMs = backend === 'cluster' ? Math.max(state.nextTriageAt - now, 1000) : debounceMs;
+	return startTriage(state, row, 'background', delayMs);
 }
 
 function storeDiagnosis(
 	state: ReleasesState,
-	{key, name}: {readonly key: string; readonly name: string},
-	entry: DiagnosisEntry,
+	key: string,
+	{entry, release}: {readonly entry: DiagnosisEntry; readonly release: LoadedRelease | null},
 	context: ScreenContext,
 ): ReleasesState {
-	const stored = {
-		...state,
-		diagnoses: new Map(state.diagnoses).set(key, entry),
-		diagnosedNames: new Set(state.diagnosedNames).add(name),
-		order: {},
-	};
-	const hadProblem = hasProblem(state.diagnoses.get(key));
-	return hadProblem || hasProblem(entry) ? sortAndSetRows(stored, state.sorted, context) : stored;
+	const previews = release === null ? state.previews : [{entry, release}, ...state.previews].slice(0, maxPreviews);
+	const diagnoses = new Map(state.diagnoses).set(key, entry);
+	return sortAndSetRows({...state, diagnoses, previews, order: {}}, state.sorted, context);
 }
 
 export function applyDiagnosis(
 	state: ReleasesState,
-	report: EffectReport<Diagnosis>,
+	report: EffectReport<ListedDiagnosis>,
 	context: ScreenContext,
 ): ReleasesState {
 	const {triaging} = state;
@@ -121,11 +136,14 @@ export function applyDiagnosis(
 
 	const {result} = report;
 	const {now} = context;
-	const requests = result.ok ? result.value.requests : 5 * requestsPerSecond;
+	const requests = result.ok ? result.value.diagnosis.requests : 5 * requestsPerSecond;
 	return storeDiagnosis(
 		{...state, triaging: null, nextTriageAt: now + (1000 * requests) / requestsPerSecond},
-		triaging,
-		{version: triaging.version, at: now, result},
+		triaging.key,
+		{
+			entry: {version: triaging.version, at: now, result: result.ok ? ok(result.value.diagnosis) : result},
+			release: result.ok ? result.value.release : null,
+		},
 		context,
 	);
 }
@@ -142,15 +160,11 @@ export function adoptDiagnosis(state: ReleasesState, release: LoadedRelease, con
 	}
 
 	const key = getReleaseRowKey(row);
-	const previous = state.diagnoses.get(key)?.result;
-	const changes = new Map(
-		previous?.ok === true ? previous.value.revisions.map(item => [item.revision, item.changes]) : [],
-	);
 	// The cheaper background triage must not replace this one.
 	return storeDiagnosis(
 		{...state, triaging: state.triaging?.key === key ? null : state.triaging},
-		{key, name},
-		{version: getRowVersion(row), at: context.now, result: ok(summarizeRelease(release, changes))},
+		key,
+		{entry: {version: getRowVersion(row), at: context.now, result: ok(summarizeRelease(release))}, release},
 		context,
 	);
 }

@@ -1,74 +1,70 @@
-/** Combines the rows of the list with their diagnoses, and counts them by category. */
-import {decideReleaseState, type ListedState} from '../../../health/release-state.ts';
+/** Counts the releases in each state, and measures the columns over all rows so that they hold still. */
+import type {StateName} from '../../../health/release-state.ts';
+import {formatReadyPods} from '../../../health/releases/evaluate.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
-import type {LockClock} from '../../../release/history/timeout.ts';
-import type {Result} from '../../../shared/result.ts';
-import type {Diagnosis} from '../../state/diagnosis.ts';
-import {describeReleaseRow, type ReleaseRowStatus} from './row-status.ts';
-import {findDiagnosis, getWatchStatus, type ReleasesState} from './state.ts';
+import type {GetRowState} from './row-state.ts';
+import {getWatchStatus, type ReleasesState} from './state.ts';
 
-/** What was healthy before the connection was lost may not be any more. */
-export const isListOffline = (state: ReleasesState): boolean => getWatchStatus(state).kind === 'offline';
-
-/** A diagnosis is withheld while the cluster is unreachable. */
-export const getResult = (state: ReleasesState, row: RowWithHealth): Result<Diagnosis> | undefined =>
-	isListOffline(state) ? undefined : findDiagnosis(state, row)?.result;
-
-export const evaluateRow = (state: ReleasesState, row: RowWithHealth, clock: LockClock): ReleaseRowStatus => {
-	const result = getResult(state, row);
-	const status = describeReleaseRow(row, clock, result?.ok === true ? result.value : null);
-	return status.kind === 'ready' && isListOffline(state) ? {...status, what: ''} : status;
-};
-
-type UntriagedRow = {readonly name: string; readonly kind: ListedState; readonly width: number};
-
-/**
- * Caches categories, because typing a filter recounts thousands of rows. Only deployed releases are cached: a pending
- * one changes category when its lock becomes stale.
- */
-const deployedRows = new WeakMap<RowWithHealth, UntriagedRow>();
-
-function describeUntriagedRow(row: RowWithHealth, clock: LockClock): UntriagedRow {
-	const {name, namespace, status, health} = row;
-	const category = decideReleaseState(row, clock);
-	// Most rows of a large cluster are unchecked only because nobody has looked at them.
-	const kind = category === 'unchecked' && health.status === 'ready' ? 'ready' : category;
-	const described = {name, kind, width: (namespace ?? '').length + name.length + 1};
-	if (status === 'deployed') {
-		deployedRows.set(row, described);
+export const formatHelmStatus = ({status, newest, errors}: RowWithHealth): string => {
+	if (newest === null) {
+		return status ?? 'no record';
 	}
 
-	return described;
-}
+	if (newest.decoded?.ok === false && errors[0]?.code !== 'helm2') {
+		return 'unreadable';
+	}
 
-export type ReleaseListCounts = {
-	readonly timeBucket: number;
-	readonly kinds: Readonly<Partial<Record<ListedState, number>>>;
-	readonly widest: number;
+	// Helm 2 wrote its statuses in upper case.
+	return status?.toLowerCase() ?? '-';
 };
 
-/** Entries expire within ten seconds because a pending release can become stale. */
+export type ReleaseListCounts = {
+	readonly states: Readonly<Partial<Record<StateName, number>>>;
+	/** The releases that have no state until they are triaged. */
+	readonly waiting: number;
+	readonly widths: Readonly<Record<'name' | 'status' | 'pods' | 'revision', number>>;
+};
+
 const countsByOrder = new WeakMap<ReleasesState['order'], ReleaseListCounts>();
 
-export function countReleases(state: ReleasesState, clock: LockClock): ReleaseListCounts {
-	const {rows, order, diagnosedNames} = state;
-	const timeBucket = Math.floor((clock.now ?? 0) / 10_000);
-	const cached = countsByOrder.get(order);
-	if (cached?.timeBucket === timeBucket) {
+const widthsByRows = new WeakMap<readonly RowWithHealth[], ReleaseListCounts['widths']>();
+
+function measureColumns(rows: readonly RowWithHealth[]): ReleaseListCounts['widths'] {
+	const widths = {name: 0, status: 0, pods: 0, revision: 0};
+	for (const row of rows) {
+		widths.name = Math.max(widths.name, (row.namespace ?? '').length + row.name.length + 1);
+		widths.status = Math.max(widths.status, formatHelmStatus(row).length);
+		widths.pods = Math.max(widths.pods, formatReadyPods(row.health).length);
+		widths.revision = Math.max(widths.revision, String(row.revision ?? '').length);
+	}
+
+	widthsByRows.set(rows, widths);
+	return widths;
+}
+
+export function countReleases(state: ReleasesState, getState: GetRowState): ReleaseListCounts {
+	const {rows, sorted, order} = state;
+	const isCacheable = getWatchStatus(state).kind !== 'offline';
+	const cached = isCacheable ? countsByOrder.get(order) : undefined;
+	if (cached !== undefined) {
 		return cached;
 	}
 
-	const kinds: Partial<Record<ListedState, number>> = {};
-	let widest = 0;
+	const states: Partial<Record<StateName, number>> = {};
+	let waiting = 0;
 	for (const row of rows) {
-		const untriaged = deployedRows.get(row) ?? describeUntriagedRow(row, clock);
-		const isTriaged = diagnosedNames.has(untriaged.name) && findDiagnosis(state, row) !== undefined;
-		const {kind} = isTriaged ? evaluateRow(state, row, clock) : untriaged;
-		kinds[kind] = (kinds[kind] ?? 0) + 1;
-		widest = Math.max(widest, untriaged.width);
+		const {name, isWaiting} = getState(row);
+		if (isWaiting) {
+			waiting++;
+		} else {
+			states[name] = (states[name] ?? 0) + 1;
+		}
 	}
 
-	const counts = {timeBucket, kinds, widest};
-	countsByOrder.set(order, counts);
+	const counts = {states, waiting, widths: widthsByRows.get(sorted) ?? measureColumns(sorted)};
+	if (isCacheable) {
+		countsByOrder.set(order, counts);
+	}
+
 	return counts;
 }

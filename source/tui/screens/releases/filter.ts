@@ -1,7 +1,8 @@
 import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {parseRecordReference} from '../../../release/record/storage-object.ts';
+import type {GetRowState, RowState} from './row-state.ts';
 
-type Matcher = (row: RowWithHealth, value: string) => boolean;
+type Matcher = (row: RowWithHealth, value: string, getState: GetRowState) => boolean;
 
 const matchNamespace: Matcher = ({namespace, helmRelease}, value) =>
 	(namespace ?? '').startsWith(value) || helmRelease?.targetNamespace.startsWith(value) === true;
@@ -16,19 +17,24 @@ const fields = new Map<string, Matcher>([
 	['ns', matchNamespace],
 	['namespace', matchNamespace],
 	['name', ({name}, value) => name.startsWith(value)],
+	['state', (row, value, getState) => !getState(row).isWaiting && getState(row).name.startsWith(value)],
 	['health', ({health}, value) => health.status.startsWith(value)],
 ]);
 
 const contains = (text: string | null | undefined, value: string): boolean =>
 	text?.toLowerCase().includes(value) === true;
 
+const matchesState = ({name, problem, isWaiting}: RowState, value: string): boolean =>
+	!isWaiting && (name.includes(value) || contains(problem, value));
+
 /** Every key press searches all rows, so this builds no text that it can avoid. */
-const matchText: Matcher = (row, value) =>
+const matchText: Matcher = (row, value, getState) =>
 	row.name.includes(value) ||
 	(value.includes('/')
 		? contains(`${row.namespace ?? ''}/${row.name}`, value)
 		: contains(row.name, value) || contains(row.namespace, value)) ||
 	contains(row.status, value) ||
+	matchesState(getState(row), value) ||
 	contains(row.health.problem, value) ||
 	row.health.workloads.some(workload => contains(workload, value)) ||
 	contains(row.chart, value) ||
@@ -39,7 +45,7 @@ const matchText: Matcher = (row, value) =>
 	row.errors.some(({message}) => contains(message, value));
 
 /** A term with an unknown field, such as `nginx:1.27`, is plain text. An incomplete term matches everything. */
-const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {
+const parseTerm = (term: string, getState: GetRowState): ((row: RowWithHealth) => boolean) | null => {
 	const isNegated = term.startsWith('!');
 	const text = isNegated ? term.slice(1) : term;
 	const record = parseRecordReference(text);
@@ -51,14 +57,14 @@ const parseTerm = (term: string): ((row: RowWithHealth) => boolean) | null => {
 	const field = colon === -1 ? undefined : fields.get(text.slice(0, colon));
 	const values = (field === undefined ? [text] : text.slice(colon + 1).split(',')).filter(value => value !== '');
 	const matches = field ?? matchText;
-	return values.length === 0 ? null : row => values.some(value => matches(row, value)) !== isNegated;
+	return values.length === 0 ? null : row => values.some(value => matches(row, value, getState)) !== isNegated;
 };
 
 /** A key press changes only the last term, and Backspace returns to an earlier one. */
 const matchesByRows = new WeakMap<readonly RowWithHealth[], Map<string, readonly RowWithHealth[]>>();
 
-function applyTerm(rows: readonly RowWithHealth[], term: string): readonly RowWithHealth[] {
-	const matches = parseTerm(term);
+function applyTerm(rows: readonly RowWithHealth[], term: string, getState: GetRowState): readonly RowWithHealth[] {
+	const matches = parseTerm(term, getState);
 	if (matches === null) {
 		return rows;
 	}
@@ -71,10 +77,14 @@ function applyTerm(rows: readonly RowWithHealth[], term: string): readonly RowWi
 }
 
 /** Keeps the rows that match every term, as in `status:failed,pending ns:prod !canary`. */
-export function filterReleaseRows(rows: readonly RowWithHealth[], filter: string): readonly RowWithHealth[] {
+export function filterReleaseRows(
+	rows: readonly RowWithHealth[],
+	filter: string,
+	getState: GetRowState,
+): readonly RowWithHealth[] {
 	let matching = rows;
 	for (const term of filter.toLowerCase().split(/\s+/u)) {
-		matching = applyTerm(matching, term);
+		matching = applyTerm(matching, term, getState);
 	}
 
 	return matching;

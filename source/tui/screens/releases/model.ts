@@ -1,29 +1,24 @@
 import {listGroupActions} from '../../../actions/registry.ts';
-import {formatReadyPods, isUnhealthy} from '../../../health/releases/evaluate.ts';
+import {formatStateName, needsAttention, stateNames, stateStyles} from '../../../health/release-state.ts';
+import {formatReadyPods} from '../../../health/releases/evaluate.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {formatChartWithVersion} from '../../../release/history/revisions.ts';
 import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import {formatInteger, pluralize} from '../../../shared/format.ts';
 import {formatLocalTime, formatShortDuration} from '../../../shared/time.ts';
 import {bind, navigationBindings, type Binding} from '../../keys/table.ts';
-import {getServerAgeSeconds, isWideLayout, toLockClock, type ScreenContext} from '../../state/environment.ts';
-import {tonesByGlyph, withGlyphTone, withTone, type Tone, type TonedText} from '../../state/model.ts';
+import {getServerAgeSeconds, type ScreenContext} from '../../state/environment.ts';
+import {releaseTabs} from '../../state/intent.ts';
+import {withTone, type TonedText} from '../../state/model.ts';
 import type {Screen} from '../../state/screen.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {buildTable, type Column, type TableModel} from '../../state/table.ts';
 import {createNotice, createLoadingNotice, type NoticeModel} from '../../state/text-pane.ts';
 import {selectPreview, type PreviewModel} from './preview.ts';
-import {countReleases, evaluateRow, getResult, isListOffline, type ReleaseListCounts} from './counts.ts';
-import type {ReleaseRowStatus} from './row-status.ts';
-import {getListingClock} from './rows.ts';
-import {
-	findDiagnosis,
-	getListWarnings,
-	getReleaseListHeight,
-	getWatchStatus,
-	initialReleases,
-	type ReleasesState,
-} from './state.ts';
+import {countReleases, formatHelmStatus, type ReleaseListCounts} from './counts.ts';
+import type {RowState} from './row-state.ts';
+import {getListingClock, lookUpStates} from './rows.ts';
+import {getListWarnings, getReleaseListHeight, getWatchStatus, initialReleases, type ReleasesState} from './state.ts';
 import {updateReleases} from './update.ts';
 
 const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
@@ -33,7 +28,14 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 	return [
 		...navigationBindings,
 		bind('open', {hint: hasMarked ? false : 'open', unavailable: noSelectionReason}),
-		bind('filter', {hint: 'filter', label: 'filter, as in status:failed ns:prod'}),
+		bind('filter', {hint: 'filter', label: 'filter, as in state:down ns:prod'}),
+		bind('diff', {
+			hint: !hasMarked,
+			label: 'show what the blamed or latest revision changed',
+			unavailable: noSelectionReason,
+		}),
+		bind('logs', {hint: !hasMarked, unavailable: noSelectionReason}),
+		...releaseTabs.map(tab => bind(`tab-${tab}`, {unavailable: noSelectionReason})),
 		bind('sort', {label: 'sort: worst first, newest first, by name'}),
 		bind('mark', {hint: hasMarked, label: 'mark the release for a group action', unavailable: noSelectionReason}),
 		...(hasMarked
@@ -52,7 +54,6 @@ const getReleaseListBindings = (state: ReleasesState): readonly Binding[] => {
 				]),
 		bind('input', {hint: !hasMarked}),
 		bind('changes', {hint: !hasMarked}),
-		bind('logs', {unavailable: noSelectionReason}),
 		bind('events', {unavailable: noSelectionReason}),
 		bind('adopt', {hint: state.rows.length === 0, label: 'adopt resources, also before a first install'}),
 		bind('undo', {label: 'list and restore backups for this cluster'}),
@@ -82,6 +83,8 @@ export const selectLiveStatus = (state: ReleasesState): TonedText | null => {
 
 export type ReleasesModel = {
 	readonly summary: readonly TonedText[];
+	/** How many releases wait for triage, if any. */
+	readonly remaining: string | null;
 	/** The marked count, filter, sort order and scroll position, where they apply. */
 	readonly aside: string | null;
 	readonly notices: readonly string[];
@@ -91,72 +94,64 @@ export type ReleasesModel = {
 	readonly preview: PreviewModel | null;
 };
 
-type ListedRow = {readonly row: RowWithHealth; readonly status: ReleaseRowStatus; readonly age: string};
+type ListedRow = {readonly row: RowWithHealth; readonly state: RowState; readonly age: string};
 
-const getRowTone = ({status: {glyph}}: ListedRow): Tone =>
-	glyph === null || glyph === 'fine' ? 'plain' : tonesByGlyph[glyph];
+const formatStateCell = ({state: {name, isWaiting}}: ListedRow): TonedText =>
+	isWaiting ? withTone('·', 'quiet') : withTone(formatStateName(name), getStateTone(name));
 
-/** Old pods that are still ready would otherwise hide the new ones that fail. */
-function formatPods({row: {health}}: ListedRow): TonedText {
-	const {ready, desired, failing = 0} = health;
-	const isHidden = failing > 0 && (ready ?? 0) >= (desired ?? 0);
-	return withTone(
-		`${formatReadyPods(health)}${isHidden ? ` +${failing} bad` : ''}`,
-		isUnhealthy(health) && (isHidden || (ready ?? 0) < (desired ?? 0)) ? 'bad' : 'plain',
-	);
-}
+/** Color marks what is wrong, so a working release has none. */
+const getStateTone = (name: RowState['name']): TonedText['tone'] =>
+	needsAttention(name) ? stateStyles[name].tone : 'plain';
 
-/** `nameWidth` comes from all rows, so that the columns stay in place while the list scrolls. */
-const defineColumns = (nameWidth: number): ReadonlyArray<Column<ListedRow>> => [
+const secondsPerYear = 365 * 86_400;
+
+/** Keeps an age within four characters. */
+const formatAgeCell = (seconds: number | null): string =>
+	seconds !== null && seconds >= 2 * secondsPerYear
+		? `${Math.floor(seconds / secondsPerYear)}y`
+		: formatShortDuration(seconds);
+
+/** No width depends on the rows that are visible, so that the columns stay in place while the list scrolls. */
+const defineColumns = ({widths}: ReleaseListCounts, isAgeFloor: boolean): ReadonlyArray<Column<ListedRow>> => [
+	{title: 'STATE', width: 8, cell: formatStateCell},
 	{
 		title: 'RELEASE',
 		kind: 'qualified',
-		width: nameWidth,
+		width: widths.name,
 		min: 14,
-		comfortable: 17,
-		cell: item => withTone([item.row.namespace, item.row.name].filter(Boolean).join('/'), getRowTone(item)),
+		comfortable: 21,
+		cell: ({row}) => [row.namespace, row.name].filter(Boolean).join('/'),
 	},
+	{title: 'HELM', width: widths.status, max: 16, cell: ({row}) => formatHelmStatus(row)},
+	{title: 'PODS', width: widths.pods, cell: ({row}) => formatReadyPods(row.health)},
+	{title: 'REV', kind: 'number', width: widths.revision, cell: ({row}) => String(row.revision ?? '-')},
+	{title: 'AGE', kind: 'number', width: isAgeFloor ? 5 : 4, cell: ({age}) => age},
+	{title: 'PROBLEM', width: 16, cell: ({state}) => state.problem},
 	{
-		title: 'STATUS',
-		max: 16,
-		cell: item => withTone(item.status.status, item.status.status === 'deployed' ? 'plain' : getRowTone(item)),
+		title: 'CHART',
+		width: 20,
+		isOptional: true,
+		cell: ({row}) => withTone(formatChartWithVersion(row) ?? '', 'quiet'),
 	},
-	{title: 'PODS', cell: formatPods},
-	{title: 'REV', kind: 'number', cell: ({row}) => String(row.revision ?? '·')},
-	{title: 'AGE', kind: 'number', cell: ({age}) => withTone(age, 'quiet')},
-	{title: 'CHART', max: 20, isOptional: true, cell: ({row}) => withTone(formatChartWithVersion(row) ?? '·', 'quiet')},
-	{title: 'APP', max: 10, isOptional: true, cell: ({row}) => withTone(row.appVersion ?? '·', 'quiet')},
-	{title: 'WRITER', max: 15, isOptional: true, cell: ({row}) => withTone(row.writer ?? '·', 'quiet')},
-	{
-		title: 'PROBLEM',
-		min: 8,
-		comfortable: 20,
-		reserved: 36,
-		cell: item => withTone(item.status.what, getRowTone(item) === 'plain' ? 'quiet' : 'plain'),
-	},
+	{title: 'APP', width: 10, isOptional: true, cell: ({row}) => withTone(row.appVersion ?? '', 'quiet')},
 ];
 
-const formatSummaryCount = (number: number, text: string, tone: Tone): readonly TonedText[] =>
-	number === 0 ? [] : [withTone(`${formatInteger(number)} ${text}`, tone)];
+/** A narrow terminal leaves out whole columns, so that the state, the name and the problem stay readable. */
+function fitColumns(columns: ReadonlyArray<Column<ListedRow>>, width: number): ReadonlyArray<Column<ListedRow>> {
+	const hidden = new Set([
+		...(width < 76 ? ['REV', 'AGE'] : []),
+		...(width < 66 ? ['HELM'] : []),
+		...(width < 48 ? ['PODS'] : []),
+	]);
+	return columns.filter(({title}) => !hidden.has(title));
+}
 
-const selectListSummary = (state: ReleasesState, {kinds}: ReleaseListCounts): readonly TonedText[] => {
-	const attentionCount = kinds.needs ?? 0;
-	const {fine = 0, unchecked = 0, ready = 0} = kinds;
-	const healthyCount = isListOffline(state) ? 0 : fine;
-	return state.rows.length === 0
-		? []
-		: [
-				...formatSummaryCount(attentionCount, `${pluralize(attentionCount, 'needs', 'need')} attention`, 'bad'),
-				...formatSummaryCount(kinds.findings ?? 0, 'with findings', 'attention'),
-				...formatSummaryCount(kinds.running ?? 0, 'in progress', 'progress'),
-				...formatSummaryCount(healthyCount, 'healthy', 'fine'),
-				...formatSummaryCount(isListOffline(state) ? 0 : ready, 'not triaged', 'plain'),
-				...formatSummaryCount(unchecked + (isListOffline(state) ? fine + ready : 0), 'unknown', 'plain'),
-				...formatSummaryCount(kinds.empty ?? 0, 'without workloads', 'plain'),
-				...formatSummaryCount(kinds.helm2 ?? 0, 'from Helm 2', 'odd'),
-				...formatSummaryCount(kinds.gone ?? 0, 'uninstalled', 'quiet'),
-			];
-};
+const selectListSummary = ({states}: ReleaseListCounts): readonly TonedText[] =>
+	stateNames.flatMap(name =>
+		states[name] === undefined
+			? []
+			: [withTone(`${formatInteger(states[name])} ${formatStateName(name)}`, getStateTone(name))],
+	);
 
 const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenContext): ReleasesModel['empty'] => {
 	const {value, problem, busy} = state.releases;
@@ -169,7 +164,7 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 	}
 
 	if (state.filter !== '') {
-		const hint = 'Press Escape to clear the filter. Its fields are status:, health:, ns: and name:.';
+		const hint = 'Press Escape to clear the filter. Its fields are state:, status:, health:, ns: and name:.';
 		return createNotice(`No release matches ${state.filter}.`, 'plain', hint);
 	}
 
@@ -186,20 +181,20 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 
 /** Builds models for the visible rows only. */
 const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesModel => {
-	const {height, size, now, staleAfter} = context;
+	const {now} = context;
 	const clock = getListingClock(state, now);
-	const rows = getReleaseListHeight(state, height);
+	const rows = getReleaseListHeight(state, context);
 	const {cursor, top} = clampListPosition(state.position, state.rows.length, rows);
-	const lockClock = toLockClock(clock, now, staleAfter);
-	const counts = countReleases(state, lockClock);
+	const getState = lookUpStates(state, context);
+	const counts = countReleases(state, getState);
 	const formatAgeOf = (time: string | null): string => {
 		const age = getServerAgeSeconds(time, clock, now);
-		return `${formatShortDuration(age)}${clock.floor && age !== null ? '+' : ''}`;
+		return `${formatAgeCell(age)}${clock.floor && age !== null ? '+' : ''}`;
 	};
 
 	const visible = state.rows
 		.slice(top, top + rows)
-		.map(row => ({row, status: evaluateRow(state, row, lockClock), age: formatAgeOf(row.created ?? row.updated)}));
+		.map(row => ({row, state: getState(row), age: formatAgeOf(row.created ?? row.updated)}));
 	const selected = visible[cursor - top];
 	const total = state.sorted.length;
 	const aside = [
@@ -211,22 +206,16 @@ const selectReleases = (state: ReleasesState, context: ScreenContext): ReleasesM
 		...(state.rows.length > rows ? [`${formatInteger(cursor + 1)} of ${formatInteger(state.rows.length)}`] : []),
 	].join(' '.repeat(3));
 	return {
-		summary: selectListSummary(state, counts),
+		summary: selectListSummary(counts),
+		remaining: counts.waiting === 0 ? null : `${formatInteger(counts.waiting)} to check`,
 		aside: aside === '' ? null : aside,
 		notices: getListWarnings(state),
-		table: buildTable(defineColumns(counts.widest), visible, item => ({
-			...withGlyphTone(item.status.glyph),
+		table: buildTable(fitColumns(defineColumns(counts, clock.floor), context.size.columns), visible, item => ({
 			selected: item === selected,
 			marked: state.marked.has(getReleaseRowKey(item.row)),
 		})),
 		empty: selectEmptyNotice(state, context),
-		preview:
-			isWideLayout(size) && selected !== undefined
-				? selectPreview(selected.row, selected.status, getResult(state, selected.row), {
-						formatAgeOf,
-						elapsedMs: clock.floor ? 0 : now - (findDiagnosis(state, selected.row)?.at ?? now),
-					})
-				: null,
+		preview: selected === undefined ? null : selectPreview(state, selected.row, context),
 	};
 };
 

@@ -1,67 +1,58 @@
-import type {RowWithHealth} from '../../../health/releases/rows.ts';
-import {formatChartWithVersion} from '../../../release/history/revisions.ts';
-import {capitalize} from '../../../shared/format.ts';
-import type {Result} from '../../../shared/result.ts';
-import {advanceAges} from '../../state/ages.ts';
-import type {Diagnosis} from '../../state/diagnosis.ts';
-import {withGlyphTone, withTone, type Glyph, type Tone, type TonedText} from '../../state/model.ts';
-import {createChangesCell, buildTable, type TableModel} from '../../state/table.ts';
-import type {ReleaseRowStatus} from './row-status.ts';
+/** Shows the Triage tab of the selected release beside or below the list. */
+import {hasRecords, type RowWithHealth} from '../../../health/releases/rows.ts';
+import type {ScreenContext} from '../../state/environment.ts';
+import {toReleaseName} from '../../state/intent.ts';
+import {notLoaded} from '../../state/loading.ts';
+import {createLoadingNotice, type NoticeModel} from '../../state/text-pane.ts';
+import {createReleaseState, type ReleaseState} from '../release/state.ts';
+import {selectTriage, type TriageModel} from '../release/triage/select.ts';
+import {getListLayout} from './layout.ts';
+import {findDiagnosis, findPreview, getWatchStatus, type ReleasesState} from './state.ts';
 
-/** A short diagnosis of the selected release. */
 export type PreviewModel = {
-	readonly glyph: Glyph | null;
-	readonly tone: Tone;
 	readonly title: string;
-	readonly impact: readonly TonedText[];
-	readonly revisions: TableModel;
-	readonly advice: readonly TonedText[];
+	readonly body: TriageModel | NoticeModel;
+	readonly columns: number;
+	readonly rows: number;
+	readonly isBeside: boolean;
 };
 
-function describeChart(row: RowWithHealth): string {
-	const parts = {chart: formatChartWithVersion(row), app: row.appVersion, 'written by': row.writer};
-	return Object.entries(parts)
-		.flatMap(([label, value]) => (value === null ? [] : [`${label} ${value}`]))
-		.join(', ');
+/** The release screen as it would be if the row had been opened. Null until the release has been read. */
+export function toReleaseScreen(state: ReleasesState, row: RowWithHealth): ReleaseState | null {
+	const preview = findPreview(state, row);
+	return preview === undefined
+		? null
+		: {
+				...createReleaseState(toReleaseName(row), hasRecords(row) ? row : null, 'decision'),
+				opened: {...notLoaded, value: preview.release, at: preview.entry.at},
+			};
 }
 
-/** Until the diagnosis arrives, the preview shows what the row itself says. */
-export function selectPreview(
-	row: RowWithHealth,
-	status: ReleaseRowStatus,
-	result: Result<Diagnosis> | undefined,
-	{formatAgeOf, elapsedMs}: {readonly formatAgeOf: (time: string | null) => string; readonly elapsedMs: number},
-): PreviewModel {
-	const diagnosis = result?.ok === true ? result.value : null;
-	const pending =
-		result?.ok === false
-			? result.problem.message
-			: row.newest === null
-				? 'Press Enter for the diagnosis.'
-				: 'Triaging …';
-	const {option = null, avoid = null} = diagnosis ?? {};
+/** The cursor belongs to the list. */
+const removeCursor = (model: TriageModel): TriageModel => ({
+	...model,
+	options: model.options.map(option => ({...option, isSelected: false})),
+	also: model.also.map(finding => ({...finding, isSelected: false})),
+	detail: [],
+	command: null,
+});
+
+export function selectPreview(state: ReleasesState, row: RowWithHealth, context: ScreenContext): PreviewModel | null {
+	const {preview: pane} = getListLayout(context);
+	if (pane === null) {
+		return null;
+	}
+
+	const connection = getWatchStatus(state);
+	const result = findDiagnosis(state, row)?.result;
+	const screen = connection.kind === 'offline' ? null : toReleaseScreen(state, row);
+	const failure = result?.ok === false ? result.problem : null;
+	const triage = screen && selectTriage(screen, {...context, size: pane, height: pane.rows - 1});
 	return {
-		...withGlyphTone(status.glyph),
-		title: advanceAges(
-			diagnosis?.title ?? capitalize(status.what === '' ? status.status : status.what),
-			diagnosis === null ? 0 : elapsedMs,
-		),
-		impact: diagnosis?.impact.map(text => withTone(advanceAges(text, elapsedMs))) ?? [
-			withTone(pending, result === undefined ? 'quiet' : 'attention'),
-		],
-		revisions: buildTable<Diagnosis['revisions'][number]>(
-			[
-				{title: 'REV', kind: 'number', cell: ({revision}) => String(revision ?? '·')},
-				{title: 'AGE', kind: 'number', cell: ({created}) => withTone(formatAgeOf(created), 'quiet')},
-				{title: 'CHANGES', min: 8, cell: ({changes}) => createChangesCell({groups: [changes]})},
-			],
-			diagnosis?.revisions ?? [],
-			({glyph}) => withGlyphTone(glyph),
-		),
-		advice: [
-			withTone(option === null ? '' : `Suggested: ${option.title} (risk ${option.risk})`, 'strong'),
-			withTone(avoid ?? '', 'attention'),
-			withTone(describeChart(row), 'quiet'),
-		].filter(({text}) => text !== ''),
+		...pane,
+		title: [row.namespace, row.name].filter(Boolean).join('/'),
+		body:
+			(triage && removeCursor(triage)) ??
+			createLoadingNotice({problem: connection.kind === 'offline' ? connection.problem : failure}, 'Triaging'),
 	};
 }

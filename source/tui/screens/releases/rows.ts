@@ -1,5 +1,4 @@
 /** Merges listings, decoded records and health into the sorted rows of the release list. */
-import {decideReleaseState} from '../../../health/release-state.ts';
 import type {ReleaseHealth} from '../../../health/releases/evaluate.ts';
 import {
 	createStatusLookup,
@@ -16,15 +15,9 @@ import type {ReleaseName} from '../../state/effect.ts';
 import {toLockClock, type ScreenContext, type ServerClock} from '../../state/environment.ts';
 import {clampListPosition} from '../../state/scroll.ts';
 import {filterReleaseRows, findBestMatch} from './filter.ts';
-import {
-	affectsSortOrder,
-	findDiagnosis,
-	getLatestRecordKey,
-	getReleaseListHeight,
-	hasProblem,
-	sortReleaseRows,
-	type ReleasesState,
-} from './state.ts';
+import {createStateLookup, type GetRowState} from './row-state.ts';
+import {affectsSortOrder, sortReleaseRows} from './sort.ts';
+import {getLatestRecordKey, getReleaseListHeight, type ReleasesState} from './state.ts';
 
 export const getListingClock = ({releases}: ReleasesState, now: number): ServerClock => {
 	const {serverTime = null, serverTimeIsFloor = true} = releases.value?.listing ?? {};
@@ -37,13 +30,17 @@ const getListingLockClock = (state: ReleasesState, {now, staleAfter}: ScreenCont
 const createLookup = (state: ReleasesState, context: ScreenContext): ReturnType<typeof createStatusLookup> =>
 	createStatusLookup(state.health.value, getListingLockClock(state, context).now ?? context.now);
 
+export const lookUpStates = (state: ReleasesState, context: ScreenContext): GetRowState =>
+	createStateLookup(state, getListingLockClock(state, context));
+
+export const getVisibleRows = (state: ReleasesState, context: ScreenContext): readonly RowWithHealth[] =>
+	state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, context));
+
 export const getSelectedRow = (state: ReleasesState): RowWithHealth | null => state.rows[state.position.cursor] ?? null;
 
 /** The rows whose latest record is read: all of a short list, or else those on screen. */
-export const getRowsToCheck = (state: ReleasesState, height: number): readonly RowWithHealth[] =>
-	state.rows.length <= maxReleasesToCheck
-		? state.rows
-		: state.rows.slice(state.position.top, state.position.top + getReleaseListHeight(state, height));
+export const getRowsToCheck = (state: ReleasesState, context: ScreenContext): readonly RowWithHealth[] =>
+	state.rows.length <= maxReleasesToCheck ? state.rows : getVisibleRows(state, context);
 
 /**
  * Stores the sorted rows and applies the filter. The cursor follows the selected release. With `followsTop`, a cursor
@@ -52,11 +49,11 @@ export const getRowsToCheck = (state: ReleasesState, height: number): readonly R
 export const setSortedRows = (
 	state: ReleasesState,
 	sorted: readonly RowWithHealth[],
-	height: number,
+	context: ScreenContext,
 	followsTop = !state.hasSelection,
 ): ReleasesState => {
 	const current = getSelectedRow(state);
-	const rows = filterReleaseRows(sorted, state.filter);
+	const rows = filterReleaseRows(sorted, state.filter, lookUpStates(state, context));
 	const isUnchanged =
 		rows === state.rows || (rows.length === state.rows.length && rows.every((row, at) => row === state.rows[at]));
 	const {cursor, top} = state.position;
@@ -74,33 +71,8 @@ export const setSortedRows = (
 		sorted,
 		rows,
 		order: isUnchanged ? state.order : {},
-		position: clampListPosition(position, rows.length, getReleaseListHeight(state, height)),
+		position: clampListPosition(position, rows.length, getReleaseListHeight(state, context)),
 	};
-};
-
-/**
- * Moves releases with a finding up to the others that need attention. A row that would leave the screen stays, or
- * another would take its place, be triaged and leave in turn, through the whole cluster.
- */
-const raiseFindings = (
-	state: ReleasesState,
-	rows: readonly RowWithHealth[],
-	clock: LockClock,
-	height: number,
-): readonly RowWithHealth[] => {
-	if (state.sort !== 'worst first' || !state.diagnoses.values().some(entry => hasProblem(entry))) {
-		return rows;
-	}
-
-	const isUrgent = (row: RowWithHealth): boolean => decideReleaseState(row, clock) === 'needs';
-	const hasFinding = (row: RowWithHealth): boolean => hasProblem(findDiagnosis(state, row));
-	const {top} = state.position;
-	const isScrolledPast = state.rows.slice(0, top).some(row => !isUrgent(row) && !hasFinding(row));
-	const kept = new Set(isScrolledPast ? state.rows.slice(top, top + height).map(row => getReleaseRowKey(row)) : []);
-	const end = rows.findIndex(row => !isUrgent(row));
-	const rest = end === -1 ? [] : rows.slice(end);
-	const raised = new Set(rest.filter(row => hasFinding(row) && !kept.has(getReleaseRowKey(row))));
-	return [...rows.slice(0, rows.length - rest.length), ...raised, ...rest.filter(row => !raised.has(row))];
 };
 
 export const sortAndSetRows = (
@@ -108,22 +80,18 @@ export const sortAndSetRows = (
 	rows: readonly RowWithHealth[],
 	context: ScreenContext,
 	followsTop?: boolean,
-): ReleasesState => {
-	const clock = getListingLockClock(state, context);
-	const height = getReleaseListHeight(state, context.height);
-	const sorted = raiseFindings(state, sortReleaseRows(rows, state.sort, clock), clock, height);
-	return setSortedRows(state, sorted, context.height, followsTop);
-};
+): ReleasesState =>
+	setSortedRows(state, sortReleaseRows(rows, state.sort, lookUpStates(state, context)), context, followsTop);
 
 /** Applies a new filter and selects its best match. */
-export const setFilter = (state: ReleasesState, filter: string, height: number): ReleasesState => {
-	const filtered = setSortedRows({...state, filter}, state.sorted, height, true);
+export const setFilter = (state: ReleasesState, filter: string, context: ScreenContext): ReleasesState => {
+	const filtered = setSortedRows({...state, filter}, state.sorted, context, true);
 	const cursor = findBestMatch(filtered.rows, filter);
 	if (cursor === null) {
 		return filtered;
 	}
 
-	const position = clampListPosition({cursor, top: 0}, filtered.rows.length, getReleaseListHeight(state, height));
+	const position = clampListPosition({cursor, top: 0}, filtered.rows.length, getReleaseListHeight(state, context));
 	return {...filtered, hasSelection: true, position};
 };
 
@@ -147,7 +115,7 @@ export const mergeDecodedRows = (
 	const byKey = new Map(loaded.map(row => [getReleaseRowKey(row), row]));
 	const getStatus = createLookup(state, context);
 	const replaced = new Map<RowWithHealth, RowWithHealth>();
-	for (const row of getRowsToCheck(state, context.height)) {
+	for (const row of getRowsToCheck(state, context)) {
 		const match = byKey.get(getReleaseRowKey(row));
 		if (match !== undefined) {
 			const decoded = hasSameRecords(row, match) ? match : withRecord(row, match.newest);
@@ -155,7 +123,7 @@ export const mergeDecodedRows = (
 		}
 	}
 
-	const clock = getListingLockClock(state, context);
+	const getState = lookUpStates(state, context);
 	const replaceRows = (rows: readonly RowWithHealth[]): readonly RowWithHealth[] => {
 		const copy = [...rows];
 		for (const [before, after] of replaced) {
@@ -165,12 +133,7 @@ export const mergeDecodedRows = (
 		return copy;
 	};
 
-	return replaced
-		.entries()
-		.some(
-			([before, after]) =>
-				before.health.status !== after.health.status || affectsSortOrder(before, after, state.sort, clock),
-		)
+	return replaced.entries().some(([before, after]) => affectsSortOrder(before, after, getState))
 		? sortAndSetRows(state, replaceRows(state.sorted), context)
 		: {...state, sorted: replaceRows(state.sorted), rows: replaceRows(state.rows), order: {}};
 };

@@ -1,18 +1,17 @@
 import type {ListStatusUpdate} from '../../../health/releases/list-status.ts';
 import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import {getRecordCacheKey} from '../../../kubernetes/object-metadata.ts';
-import {getReleaseRowKey, getReleaseUrgency, sortByUrgency} from '../../../release/history/summaries.ts';
-import type {LockClock} from '../../../release/history/timeout.ts';
+import {getReleaseRowKey} from '../../../release/history/summaries.ts';
 import type {ReleaseSummary} from '../../../release/history/types.ts';
 import type {ListedReleases} from '../../../session/list-releases.ts';
 import {getWorstStatus, type WatchStatus} from '../../../session/reflector.ts';
-import {compareText} from '../../../shared/format.ts';
 import type {AppError, Result} from '../../../shared/result.ts';
 import type {Diagnosis} from '../../state/diagnosis.ts';
-import type {ReleaseName} from '../../state/effect.ts';
+import type {LoadedRelease, ReleaseName} from '../../state/effect.ts';
 import {notLoaded, type LoadState} from '../../state/loading.ts';
 import type {ScreenUpdate} from '../../state/screen.ts';
 import {initialListPosition, type ListPosition} from '../../state/scroll.ts';
+import {getListLayout, type Viewport} from './layout.ts';
 
 /** The first sort order is the default. */
 export const releaseSortOrders = ['worst first', 'newest first', 'by name'] as const;
@@ -24,6 +23,8 @@ type ReleaseSortOrder = (typeof releaseSortOrders)[number];
 
 /** `version` is that of the row when it was triaged. */
 export type DiagnosisEntry = {readonly version: string; readonly at: number; readonly result: Result<Diagnosis>};
+
+type Preview = {readonly entry: DiagnosisEntry; readonly release: LoadedRelease};
 
 export type ReleasesState = {
 	readonly kind: 'releases';
@@ -51,14 +52,15 @@ export type ReleasesState = {
 	/** The releases marked for a group action, in the order they were marked. */
 	readonly marked: ReadonlyMap<string, ReleaseName>;
 	readonly diagnoses: ReadonlyMap<string, DiagnosisEntry>;
-	/** Lets thousands of rows skip the lookup in `diagnoses`. */
-	readonly diagnosedNames: ReadonlySet<string>;
+	/** The complete diagnoses of the releases that were selected last. */
+	readonly previews: readonly Preview[];
+	/** The diff key was pressed before the selected release had been read. */
+	readonly isDiffQueued: boolean;
 	/** When the user last pressed a key in the list. */
 	readonly usedAt: number;
 	/** The release being triaged. `awaited` means that the preview is waiting for it. */
 	readonly triaging: {
 		readonly key: string;
-		readonly name: string;
 		readonly version: string;
 		readonly priority: 'awaited' | 'background' | 'recheck';
 	} | null;
@@ -86,7 +88,8 @@ export const initialReleases: ReleasesState = {
 	hasSelection: false,
 	marked: new Map(),
 	diagnoses: new Map(),
-	diagnosedNames: new Set(),
+	previews: [],
+	isDiffQueued: false,
 	usedAt: 0,
 	triaging: null,
 	nextTriageAt: 0,
@@ -102,18 +105,18 @@ export const getLatestRecordKey = (row: ReleaseSummary): string =>
 
 /** Changes when a diagnosis no longer applies, but not with every restart of a failing pod. */
 export const getRowVersion = (row: RowWithHealth): string =>
-	[getLatestRecordKey(row), row.health.status, row.health.ready, row.fluxProblem].join(' ');
+	[getLatestRecordKey(row), row.health.status, row.health.ready, row.fluxProblem, row.helmRelease?.state].join(' ');
 
-export function findDiagnosis(
-	{diagnoses, diagnosedNames}: ReleasesState,
-	row: RowWithHealth,
-): DiagnosisEntry | undefined {
-	const entry = diagnosedNames.has(row.name) ? diagnoses.get(getReleaseRowKey(row)) : undefined;
+export function findDiagnosis({diagnoses}: ReleasesState, row: RowWithHealth): DiagnosisEntry | undefined {
+	const entry = diagnoses.get(getReleaseRowKey(row));
 	return entry !== undefined && entry.version === getRowVersion(row) ? entry : undefined;
 }
 
-export const hasProblem = (entry: DiagnosisEntry | undefined): boolean =>
-	entry?.result.ok === true && ['needs', 'findings'].includes(entry.result.value.state);
+/** A preview lasts as long as the diagnosis that came with it. */
+export function findPreview(state: ReleasesState, row: RowWithHealth): Preview | undefined {
+	const entry = findDiagnosis(state, row);
+	return state.previews.find(preview => preview.entry === entry);
+}
 
 /** Returns at most two lines of warnings about data that could not be read. */
 export const getListWarnings = (state: ReleasesState): readonly string[] => {
@@ -145,39 +148,5 @@ export const getListWarnings = (state: ReleasesState): readonly string[] => {
 /** Counts the summary line, the warnings and the column headings. */
 const getListHeaderHeight = (state: ReleasesState): number => 2 + getListWarnings(state).length;
 
-export const getReleaseListHeight = (state: ReleasesState, height: number): number =>
-	Math.max(height - getListHeaderHeight(state), 1);
-
-const compareRowsByName = (a: ReleaseSummary, b: ReleaseSummary): number =>
-	compareText(`${a.namespace ?? ''}/${a.name}`, `${b.namespace ?? ''}/${b.name}`);
-
-const compareRowsByAge = (a: ReleaseSummary, b: ReleaseSummary): number => {
-	const difference = compareText(b.created ?? b.updated ?? '', a.created ?? a.updated ?? '');
-	return difference === 0 ? compareRowsByName(a, b) : difference;
-};
-
-export const sortReleaseRows = (
-	rows: readonly RowWithHealth[],
-	sort: ReleaseSortOrder,
-	clock: LockClock,
-): readonly RowWithHealth[] => {
-	if (sort === 'worst first') {
-		return sortByUrgency(rows, clock);
-	}
-
-	return rows.toSorted(sort === 'newest first' ? compareRowsByAge : compareRowsByName);
-};
-
-/** Avoids re-sorting thousands of rows when a decoded record only confirms its labels. */
-export const affectsSortOrder = (
-	before: ReleaseSummary,
-	after: ReleaseSummary,
-	sort: ReleaseSortOrder,
-	clock: LockClock,
-): boolean => {
-	if (sort === 'worst first') {
-		return before.status !== after.status || getReleaseUrgency(before, clock) !== getReleaseUrgency(after, clock);
-	}
-
-	return sort === 'newest first' && (before.updated !== after.updated || before.created !== after.created);
-};
+export const getReleaseListHeight = (state: ReleasesState, viewport: Viewport): number =>
+	Math.max(getListLayout(viewport).list.rows - getListHeaderHeight(state), 1);

@@ -10,11 +10,12 @@ import type {KeyCommand} from '../../keys/table.ts';
 import {getStartupOverride} from '../../state/client-dead.ts';
 import type {EffectEvent, EffectReport, EffectRequest, ReleaseName} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {toReleaseName, openPlanFor, flash, type Intent} from '../../state/intent.ts';
+import {toReleaseName, openPlanFor, flash, releaseTabs, type Intent, type ReleaseTab} from '../../state/intent.ts';
 import {applyEffectReport, notLoaded} from '../../state/loading.ts';
 import {nextState, withIntents, type ScreenEvent} from '../../state/screen.ts';
 import {clampListPosition, moveCursor} from '../../state/scroll.ts';
 import {adoptDiagnosis, applyDiagnosis, requestDiagnosis} from './background-triage.ts';
+import {openQueuedDiff} from './diff.ts';
 import {
 	getListingClock,
 	getRowsToCheck,
@@ -35,8 +36,8 @@ import {
 } from './state.ts';
 
 /** Requests the release records of visible rows that are not decoded yet. */
-const requestVisibleRecords = (state: ReleasesState, height: number): ListUpdate => {
-	const visible = getRowsToCheck(state, height).filter(row => hasRecords(row));
+const requestVisibleRecords = (state: ReleasesState, context: ScreenContext): ListUpdate => {
+	const visible = getRowsToCheck(state, context).filter(row => hasRecords(row));
 	const undecoded = visible.filter(row => row.newest.decoded === null && !state.refused.has(getLatestRecordKey(row)));
 	const delay = state.hasSelection && state.sorted.length > maxReleasesToCheck ? {delayMs: debounceMs} : {};
 	return undecoded.every(row => state.asked.has(getLatestRecordKey(row)))
@@ -47,9 +48,10 @@ const requestVisibleRecords = (state: ReleasesState, height: number): ListUpdate
 };
 
 const loadVisibleData = (state: ReleasesState, context: ScreenContext, intents: readonly Intent[] = []): ListUpdate => {
-	const checked = requestVisibleRecords(state, context.height);
-	const previewed = requestDiagnosis(checked.state, context);
-	return nextState(previewed.state, [...checked.effects, ...previewed.effects], intents);
+	const checked = requestVisibleRecords(state, context);
+	const diffed = openQueuedDiff(checked.state, context);
+	const previewed = requestDiagnosis(diffed.state, context);
+	return nextState(previewed.state, [...checked.effects, ...previewed.effects], [...intents, ...diffed.intents]);
 };
 
 const getNamespace = ({location}: ScreenContext): string | null => (location.allNamespaces ? null : location.namespace);
@@ -72,7 +74,7 @@ const addEffects = (update: ListUpdate, effects: readonly EffectRequest[]): List
 const announceChanges = (releases: readonly ReleaseName[]): readonly Intent[] =>
 	releases.length === 0 ? [] : [{kind: 'updated', releases}];
 
-const openReleaseRow = (row: ReleaseSummary, tab: 'decision' | 'record', revision: number | null = null): Intent => ({
+const openReleaseRow = (row: ReleaseSummary, tab: ReleaseTab, revision: number | null = null): Intent => ({
 	revision,
 	kind: 'open-release',
 	release: toReleaseName(row),
@@ -126,20 +128,24 @@ const toggleReleaseMark = (state: ReleasesState, context: ScreenContext): ListUp
 	}
 
 	const position =
-		moveCursor(state.position, 'down', state.rows.length, getReleaseListHeight(state, context.height)) ??
-		state.position;
+		moveCursor(state.position, 'down', state.rows.length, getReleaseListHeight(state, context)) ?? state.position;
 	const isFirst = marked.size === 1 && state.marked.size === 0;
 	const notice = flash('Marked. Press R to roll back or D to uninstall all marked releases.');
 	return loadVisibleData({...state, marked, position}, context, isFirst ? [notice] : []);
 };
 
 const handleReleaseListCommand = (state: ReleasesState, verb: KeyCommand, context: ScreenContext): ListUpdate => {
-	const position = moveCursor(state.position, verb, state.rows.length, getReleaseListHeight(state, context.height));
+	const position = moveCursor(state.position, verb, state.rows.length, getReleaseListHeight(state, context));
 	if (position !== null) {
 		return loadVisibleData({...state, position}, context);
 	}
 
 	const row = getSelectedRow(state);
+	const tab = releaseTabs.find(name => verb === `tab-${name}`);
+	if (tab !== undefined && row !== null) {
+		return withIntents(state, openReleaseRow(row, tab));
+	}
+
 	const action = findAction(verb);
 	if (action?.group !== undefined && state.marked.size > 0) {
 		const request = parseGroupRequest(action);
@@ -157,6 +163,10 @@ const handleReleaseListCommand = (state: ReleasesState, verb: KeyCommand, contex
 		case 'events':
 		case 'rollback': {
 			return row === null ? nextState(state) : withIntents(state, openRow(state, row, verb, context));
+		}
+
+		case 'diff': {
+			return loadVisibleData({...state, isDiffQueued: true}, context, [flash('Loading the diff …')]);
 		}
 
 		case 'mark': {
@@ -189,7 +199,7 @@ const handleReleaseListCommand = (state: ReleasesState, verb: KeyCommand, contex
 		case 'back': {
 			return state.filter === ''
 				? nextState({...state, marked: new Map()})
-				: loadVisibleData(setSortedRows({...state, filter: ''}, state.sorted, context.height, true), context);
+				: loadVisibleData(setSortedRows({...state, filter: ''}, state.sorted, context, true), context);
 		}
 
 		case 'reload': {
@@ -273,7 +283,7 @@ const handleRecordWatch = (
 			recordWatch: status,
 			landed: true,
 			// Reads that failed during the outage are repeated.
-			...(isReconnected && {refused: new Set(), diagnoses: new Map()}),
+			...(isReconnected && {refused: new Set(), diagnoses: new Map(), order: {}}),
 		},
 		list.rows,
 		context,
@@ -355,14 +365,20 @@ export const updateReleases = (state: ReleasesState, event: ScreenEvent, context
 			const isChanged = (key: string): boolean =>
 				event.kind === 'changed' &&
 				state.sorted.some(row => row.name === event.release.name && getReleaseRowKey(row) === key);
-			return nextState({...state, diagnoses: new Map([...state.diagnoses].filter(([key]) => !isChanged(key)))}, [
-				requestReleaseList(context),
-			]);
+			return nextState(
+				{...state, order: {}, diagnoses: new Map([...state.diagnoses].filter(([key]) => !isChanged(key)))},
+				[requestReleaseList(context)],
+			);
 		}
 
 		case 'verb': {
 			return handleReleaseListCommand(
-				{...state, usedAt: context.now, hasSelection: state.hasSelection || state.rows.length > 0},
+				{
+					...state,
+					usedAt: context.now,
+					isDiffQueued: false,
+					hasSelection: state.hasSelection || state.rows.length > 0,
+				},
 				event.verb,
 				context,
 			);
@@ -373,11 +389,11 @@ export const updateReleases = (state: ReleasesState, event: ScreenEvent, context
 		}
 
 		case 'filtered': {
-			return loadVisibleData(setFilter(state, event.text, context.height), context);
+			return loadVisibleData(setFilter(state, event.text, context), context);
 		}
 
 		case 'resized': {
-			const height = getReleaseListHeight(state, context.height);
+			const height = getReleaseListHeight(state, context);
 			return loadVisibleData(
 				{...state, position: clampListPosition(state.position, state.rows.length, height)},
 				context,

@@ -1,8 +1,9 @@
+import {Box} from 'ink';
 import type {ReactElement} from 'react';
 import {safeText} from '../../../shared/safe-text.ts';
-import {renderParagraph} from '../../components/lines.tsx';
+import {renderHorizontalRule} from '../../components/bars.ts';
+import {Lines} from '../../components/lines.tsx';
 import {
-	blankLine,
 	gap,
 	justifyLine,
 	line,
@@ -12,26 +13,26 @@ import {
 	type SafeModel,
 	type ViewProperties,
 } from '../../components/span.ts';
-import {SplitPane} from '../../components/split-pane.tsx';
 import {renderTable} from '../../components/table.ts';
 import {renderNotice} from '../../components/text-pane.tsx';
-import {getStatusGlyph, type Glyphs} from '../../theme.ts';
+import {useGlyphs, type Glyphs} from '../../theme.ts';
+import {TriageView} from '../release/triage/view.tsx';
 import type {ReleasesModel} from './model.ts';
 
 type Model = SafeModel<ReleasesModel>;
 
-/** The counts are in order of importance. Those that do not fit are replaced by an ellipsis, not cut mid-word. */
-const renderListSummary = ({summary, aside}: Model, columns: number, {separator}: Glyphs): LineSpec => {
+/** The counts are in order of importance. Those that do not fit become an ellipsis, but not the number that remain. */
+const renderListSummary = ({summary, remaining, aside}: Model, columns: number, {separator}: Glyphs): LineSpec => {
 	const right = aside === null ? [] : [piece(aside, 'quiet'), gap(1)];
-	const counts = summary.map(({text, tone}, index) => [
-		index === 0 ? gap(1) : piece(safeText` ${separator} `, 'quiet'),
-		piece(text, tone),
-	]);
-	const candidates = counts.map((_, index) => [
-		...counts.slice(0, index + 1).flat(),
-		...(index === counts.length - 1 ? [] : [piece(safeText` …`, 'quiet')]),
-	]);
-	const left = candidates.findLast(pieces => measurePieces([...pieces, ...right]) < columns) ?? counts.flat();
+	const counts = summary.map(({text, tone}) => piece(text, tone));
+	const candidates = Array.from({length: counts.length + 1}, (_, length) =>
+		[
+			...counts.slice(0, length),
+			...(length < counts.length ? [piece(safeText`…`, 'quiet')] : []),
+			...(remaining === null ? [] : [piece(remaining, 'quiet')]),
+		].flatMap((count, index) => [index === 0 ? gap(1) : piece(safeText` ${separator} `, 'quiet'), count]),
+	);
+	const left = candidates.findLast(pieces => measurePieces([...pieces, ...right]) < columns) ?? candidates.at(-1)!;
 	return justifyLine(left, right, columns);
 };
 
@@ -45,31 +46,46 @@ const renderList = (model: Model, columns: number, glyphs: Glyphs): LineSpec[] =
 		: [...warnings, ...renderNotice(empty, columns)];
 };
 
-const renderPreview = (preview: NonNullable<Model['preview']>, columns: number, glyphs: Glyphs): LineSpec[] => {
-	const {glyph, tone, title, impact, revisions, advice} = preview;
-	const paragraphs = (texts: typeof advice): LineSpec[] =>
-		texts.flatMap(part => renderParagraph(part.text, columns, {tone: part.tone}));
-	return [
-		renderParagraph(safeText`${getStatusGlyph(glyph, glyphs)} ${title}`, columns, {
-			tone,
-			hanging: glyphs.statusWidth + 2,
-		}),
-		paragraphs(impact),
-		revisions.rows.length === 0 ? [] : renderTable(revisions, columns, glyphs),
-		paragraphs(advice),
-	].flatMap(section => (section.length === 0 ? [] : [...section, blankLine]));
-};
+type PreviewProperties = {readonly preview: NonNullable<Model['preview']>};
 
-/** Renders the release list. A wide terminal also shows a diagnosis of the selected release. */
-export const ReleasesView = ({model, columns, height}: ViewProperties<ReleasesModel>): ReactElement => {
-	const {preview} = model;
+function Preview({preview: {title, body, columns, rows}}: PreviewProperties): ReactElement {
 	return (
-		<SplitPane
-			main={(width, _, glyphs) => renderList(model, width, glyphs)}
-			detail={preview && ((width, _, glyphs) => renderPreview(preview, width, glyphs))}
-			share={0.64}
-			columns={columns}
-			height={height}
-		/>
+		<Box flexDirection="column">
+			<Lines lines={[line(gap(1), piece(title, 'quiet'))]} columns={columns} height={1} />
+			{body.kind === 'decision' ? (
+				<TriageView model={body} columns={columns} height={rows - 1} />
+			) : (
+				<Lines lines={renderNotice(body, columns)} columns={columns} height={rows - 1} />
+			)}
+		</Box>
 	);
-};
+}
+
+/** Renders the release list. A wide terminal also shows the Triage tab of the selected release. */
+export function ReleasesView({model, columns, height}: ViewProperties<ReleasesModel>): ReactElement {
+	const glyphs = useGlyphs();
+	const {preview} = model;
+	if (preview === null) {
+		return <Lines lines={renderList(model, columns, glyphs)} columns={columns} height={height} />;
+	}
+
+	if (preview.isBeside) {
+		const width = columns - preview.columns - 1;
+		const wall = Array.from({length: height}, () => line(piece(glyphs.wall, 'quiet')));
+		return (
+			<Box>
+				<Lines lines={renderList(model, width, glyphs)} columns={width} height={height} />
+				<Lines lines={wall} columns={1} height={height} />
+				<Preview preview={preview} />
+			</Box>
+		);
+	}
+
+	return (
+		<Box flexDirection="column">
+			<Lines lines={renderList(model, columns, glyphs)} columns={columns} height={height - preview.rows - 1} />
+			<Lines lines={[renderHorizontalRule(columns, glyphs)]} columns={columns} height={1} />
+			<Preview preview={preview} />
+		</Box>
+	);
+}
