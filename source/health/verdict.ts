@@ -24,7 +24,6 @@ export function findWorstVerdict(verdicts: readonly Verdict[]): Verdict {
 	return {status, reason};
 }
 
-/** Example: `failing: OOMKilled`. */
 /**
  * What is known about whether a revision worked, whatever Helm recorded. `current` is the verdict on the release, which
  * applies to its latest revision. Earlier revisions have only what the local journal remembers.
