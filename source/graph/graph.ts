@@ -26,19 +26,26 @@ type Coverage = {
 const kindsByType = Map.groupBy(referenceKinds, ({type}) => type);
 
 /** Follows a path such as `spec.rules[].backendRefs[]` to every mapping that it reaches. */
-function findSources(value: unknown, steps: readonly string[], path: ObjectPath): Array<[ApiObject, ObjectPath]> {
-	const [step, ...rest] = steps;
+function findSources(
+	value: unknown,
+	steps: readonly string[],
+	path: ObjectPath,
+	depth = 0,
+): Array<[ApiObject, ObjectPath]> {
+	const step = steps[depth];
 	if (step === undefined) {
 		return isApiObject(value) ? [[value, path]] : [];
 	}
 
-	const key = step.replace('[]', '');
+	const key = step.endsWith('[]') ? step.slice(0, -2) : step;
 	const child = getOwnField(value, key);
 	if (key === step) {
-		return child === null ? [] : findSources(child, rest, [...path, key]);
+		return child === null ? [] : findSources(child, steps, [...path, key], depth + 1);
 	}
 
-	return Array.isArray(child) ? child.flatMap((item, index) => findSources(item, rest, [...path, key, index])) : [];
+	return Array.isArray(child)
+		? child.flatMap((item, index) => findSources(item, steps, [...path, key, index], depth + 1))
+		: [];
 }
 
 /** Returns the path at which the paths of a row start, or null if the row is not about this kind. */
@@ -67,6 +74,28 @@ const isSelectable = (object: ApiObject): boolean =>
 			);
 
 const toKey = ({kind, name}: NodeName): string => `${kind}/${name}`;
+
+type PodSource = {readonly object: ApiObject; readonly labels: Labels};
+
+const toLabelKey = (namespace: string | null, [key, value]: readonly [string, unknown]): string =>
+	`${namespace} ${key}=${String(value)}`;
+
+/** Saves comparing every Service of a large namespace with every pod. */
+function indexByLabel(objects: readonly ApiObject[]): ReadonlyMap<string, readonly PodSource[]> {
+	const index = new Map<string, PodSource[]>();
+	for (const object of objects.filter(item => isSelectable(item))) {
+		const source = {object, labels: getLabels(getPodTemplate(object))};
+		const namespace = getNamespace(object);
+		for (const label of Object.entries(source.labels)) {
+			const key = toLabelKey(namespace, label);
+			const sources = index.get(key) ?? [];
+			sources.push(source);
+			index.set(key, sources);
+		}
+	}
+
+	return index;
+}
 
 function createSelector(service: ApiObject | null): (labels: Labels) => boolean {
 	const selector = Object.entries(mapAt(service, 'spec.selector'));
@@ -100,20 +129,16 @@ export function buildGraph(input: Iterable<ApiObject>, {isAbsent, isListed}: Cov
 	const byKind = Map.groupBy(objects, object => object['kind']);
 	const outgoing = new Map<ReferenceType, WeakMap<ApiObject, readonly Edge[]>>();
 	const incoming = new Map<ReferenceType, ReadonlyMap<string, ReadonlyArray<{name: NodeName; edge: Edge}>>>();
-	let podSources: ReadonlyMap<string | null, ReadonlyArray<{object: ApiObject; labels: Labels}>> | undefined;
+	let podsByLabel: ReadonlyMap<string, readonly PodSource[]> | undefined;
 
 	function findTargets(from: ApiObject, to: Reference, source: ApiObject): readonly ApiObject[] | undefined {
 		if (to.name === '') {
-			podSources ??= Map.groupBy(
-				objects
-					.filter(object => isSelectable(object))
-					.map(object => ({object, labels: getLabels(getPodTemplate(object))})),
-				({object}) => getNamespace(object),
-			);
+			podsByLabel ??= indexByLabel(objects);
+			const [candidates = []] = Object.entries(mapAt(from, 'spec.selector'))
+				.map(label => podsByLabel!.get(toLabelKey(to.namespace, label)) ?? [])
+				.toSorted((a, b) => a.length - b.length);
 			const matches = createSelector(from);
-			const selected = (podSources.get(to.namespace) ?? [])
-				.filter(({labels}) => matches(labels))
-				.map(({object}) => object);
+			const selected = candidates.filter(({labels}) => matches(labels)).map(({object}) => object);
 			return selected.length > 0 || graph.isListed('Pod', to.namespace) ? selected : undefined;
 		}
 

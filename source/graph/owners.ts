@@ -1,5 +1,5 @@
 /** Questions about an object's owner that need no other object to be read. */
-import {getLabels} from '../kubernetes/fields.ts';
+import {getLabels, getName, listAt, textAt} from '../kubernetes/fields.ts';
 import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import type {ApiObject} from '../shared/json.ts';
 import {emptyGraph} from './graph.ts';
@@ -13,7 +13,13 @@ export const isOwnedByKind = (object: ApiObject, kind: string): boolean => findO
 
 /** A Deployment names each ReplicaSet after itself and the template hash, so ReplicaSets need not be readable. */
 export function isControlledBy(pod: ApiObject, workload: ApiObject): boolean {
-	const {kind, name} = getLiveObjectName(workload);
+	const name = getName(workload);
+	// This rejects the other pods of a large namespace without building their edges.
+	if (!listAt(pod, 'metadata.ownerReferences').some(item => textAt(item, 'name')?.startsWith(name) === true)) {
+		return false;
+	}
+
+	const {kind} = getLiveObjectName(workload);
 	const owner = findOwner(pod)?.to;
 	return kind === 'Deployment'
 		? owner?.kind === 'ReplicaSet' && owner.name === `${name}-${getLabels(pod)['pod-template-hash'] ?? ''}`

@@ -182,6 +182,10 @@ export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause 
 	const own = listReleaseResources(facts, 'NetworkPolicy').filter(
 		({live, namespace}) => namespace === service.namespace && isolates(live, service.pods[0]!, 'Ingress'),
 	);
+	if (own.length === 0 || !isBlocked(ports)) {
+		return null;
+	}
+
 	// A policy may close a secondary port on purpose, such as one for metrics, while another Service serves the pods.
 	const graph = getLiveGraph(facts);
 	const isSecondary =
@@ -189,7 +193,7 @@ export function detectNetworkPolicyBlock(facts: Facts, service: Service): Cause 
 		graph
 			.edgesTo(getLiveObjectName(service.pods[0]), 'selector')
 			.some(({from}) => !isHeadless(from) && !isBlocked(listAt(from, 'spec.ports')));
-	if (own.length === 0 || !isBlocked(ports) || isSecondary) {
+	if (isSecondary) {
 		return null;
 	}
 
