@@ -113,7 +113,9 @@ export type OptionId =
 	| 'restart'
 	| 'finish'
 	| 'undo'
-	| 'fix';
+	| 'fix'
+	/** Its command only reads, so it is never recommended. */
+	| 'inspect';
 
 /** A remediation. `command` is a ready-to-run shell line. If it is null, `needs` describes what is missing. */
 export type Option = {
@@ -128,12 +130,12 @@ export type Option = {
 	readonly undo: string;
 	/** The revision that the option acts on, such as a rollback target. */
 	readonly revision: number | null;
-	/** It undoes a change that nothing but its time ties to the failure. */
+	/** It undoes a change that nothing but its time ties to the failure, or tries a number that may not be enough. */
 	readonly isGuess?: boolean;
 	/** What the option does, for plans and further decisions. Absent for manual steps and kubectl commands. */
 	readonly request?: OptionRequest;
 	/** Alternative settings for this fix, among which a render decides. */
-	readonly candidates?: readonly ValueSetting[];
+	readonly candidates?: ReadonlyArray<readonly ValueSetting[]>;
 	/** The resources that a manual step deletes or restarts. Their consequences can raise the risk. */
 	readonly disrupts?: ReadonlyArray<ResourceReference & {readonly how: 'delete' | 'orphan' | 'restart'}>;
 };

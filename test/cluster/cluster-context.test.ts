@@ -3,7 +3,6 @@ import {createCachedSession} from '../../source/session/cache.ts';
 import {loadHistory} from '../../source/session/load-history.ts';
 import {readRelatedClusterFacts} from '../../source/triage/collect/cluster.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
-import {formatNeeds} from '../../source/triage/prerequisites.ts';
 import type {Facts, Triage} from '../../source/triage/types.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {openClusterSession} from './harness/session.ts';
@@ -77,7 +76,7 @@ describe('cluster context', () => {
 				severity: 'info',
 				title: `You cannot list pods in ${trial.namespace}, and 1 more permission is missing.`,
 			});
-			expect(formatNeeds(found?.options[0]?.needs)).toContain(
+			expect(found?.options[0]?.effect).toContain(
 				'"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["list"]},{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}]',
 			);
 			const verbs = unknown.map(({verb}) => verb);
@@ -94,7 +93,7 @@ describe('cluster context', () => {
 			expect(verbs).not.toContain('list secrets');
 			expect(verbs).not.toContain('get deployments.apps');
 			// The API server must accept the printed Role.
-			const role = /\{"apiVersion".*\}\}?/v.exec(formatNeeds(found?.options[0]?.needs) ?? '')?.[0] ?? '';
+			const role = /\{"apiVersion".*\}\}?/v.exec(found?.options[0]?.effect ?? '')?.[0] ?? '';
 			await trial.kubectl(['apply', '-f', '-', '--dry-run=server'], {input: role});
 		},
 	);

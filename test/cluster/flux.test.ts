@@ -247,8 +247,9 @@ describe('Flux', () => {
 			await flux.kill();
 			await startSlowPods(trial);
 			await record(trial, 'controller-killed');
-			const {recommended} = await flux.triage('web', '--client-dead=killed');
-			expect(recommended?.title).toContain('helm-controller');
+			const {findings, recommended} = await flux.triage('web', '--client-dead=killed');
+			expect(recommended).toBeNull();
+			expect(findings[0]?.options[0]?.command).toContain('app=helm-controller');
 			flux.restart();
 			await flux.waitFor('web', /^Ready=True/v);
 			await flux.expectToHold('slow');

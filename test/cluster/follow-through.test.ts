@@ -51,7 +51,7 @@ const formatAdvice = ({findings, recommended}: PrintedTriage): string =>
 		...findings.flatMap(({title, impact, options, avoid}) => [
 			title,
 			impact.summary,
-			...options.map(option => `Option: ${option.title}, needs ${option.needs}`),
+			...options.map(option => `Option: ${option.title}, needs ${option.needs}\n${option.effect}`),
 			...avoid,
 		]),
 	].join('\n');
@@ -91,7 +91,7 @@ describe('following triage after a failed operation', () => {
 						.findings.flatMap(({options}) => options)
 						.find(other => title.test(other.title));
 					const [, flags = '', postponed] =
-						/, or (--acknowledge=.+?)\. .*; then run: (.+)$/sv.exec(option?.needs ?? '') ?? [];
+						/, or (--acknowledge=[^;]+).*; then run: (.+)$/sv.exec(option?.needs ?? '') ?? [];
 					const command = option?.command ?? postponed;
 					expect(command, advice).toBeDefined();
 					await runPrinted(trial, major, cli, `${command} ${flags}`);

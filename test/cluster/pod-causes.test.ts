@@ -263,13 +263,14 @@ async function waitForCause(trial: Trial, major: Major, code: string | null, isO
 }
 
 async function followRecommendation(trial: Trial, major: Major, {recommended}: Triage): Promise<void> {
-	if (recommended!.command!.startsWith('helm-triage ')) {
-		await runPrinted(trial, major, createCommandLine(trial, major), recommended!.command!);
+	const command = recommended!.helmCommand ?? recommended!.command!;
+	if (command.startsWith('helm-triage ')) {
+		await runPrinted(trial, major, createCommandLine(trial, major), command);
 		return;
 	}
 
 	const searchPath = [path.dirname(inject('cluster').programs.kubectl), process.env['PATH']].join(path.delimiter);
-	await execa('sh', ['-c', recommended!.command!], {
+	await execa('sh', ['-c', command], {
 		env: {HOME: trial.home, KUBECONFIG: trial.kubeconfig, PATH: searchPath},
 		extendEnv: false,
 	});

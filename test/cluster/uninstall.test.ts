@@ -271,10 +271,10 @@ describe.concurrent.each(majors)('uninstall with Helm %i', major => {
 			expect(again.reasons.map(({code}) => code)).toEqual(['hook-failed-before']);
 			const triaged = await run(['triage', release, '--client-dead=this test ended it', '-o', 'json']);
 			const {recommended, findings} = JSON.parse(triaged.stdout) as {
-				recommended: {command: string};
+				recommended: unknown;
 				findings: Array<{options: Array<{command: string | null}>}>;
 			};
-			expect(recommended.command).toMatch(`kubectl logs job/${release}-pre-delete `);
+			expect(recommended).toBeNull();
 			expect(findings[0]!.options.map(({command: offered}) => offered)).toContainEqual(
 				expect.stringContaining(`helm-triage uninstall ${release} --bring-back `),
 			);

@@ -41,16 +41,15 @@ it.each([
 	);
 	const failure = describePodFailure(pod, pod.problem!);
 	expect(failure.message).toEqual(wording('OOMKilled', '64Mi'));
-	expect(failure).not.toHaveProperty('valueEdit');
+	expect(failure).not.toHaveProperty('fix');
 });
 
 it.each([
-	['untolerated taint {dedicated: gpu}', wording()],
-	['untolerated taint {node.kubernetes.io/unreachable: }', wording()],
-	['untolerated taint(s)', wording()],
-])('advises on nodes with an %s', (taint, fix) => {
+	'untolerated taint {dedicated: gpu}',
+	'untolerated taint {node.kubernetes.io/unreachable: }',
+	'untolerated taint(s)',
+])('names the %s of nodes', taint => {
 	const detail = `0/1 nodes are available: 1 node(s) had ${taint}.`;
 	const failure = describeSchedulingFailure({code: 'unschedulable', reason: 'Unschedulable', detail}, {});
-	expect(failure.message).toEqual(wording());
-	expect(failure.fix).toEqual(fix);
+	expect(failure.message).toContain(taint);
 });

@@ -24,7 +24,7 @@ it.each(majors)('quotes a failed post-delete hook although Helm %i records a com
 		await trial.helm(major, ['install', 'shop', chart]);
 		await trial.helm(major, ['uninstall', 'shop', '--keep-history'], {mayFail: true});
 		const {findings, recommended} = await createCommandLine(trial, major).json<Triage>('triage', 'shop');
-		expect(recommended?.command).toContain('kubectl logs job/cleanup');
+		expect(recommended).toBeNull();
 		expect(findings[0]?.title).toMatch(/Job\/cleanup.*Directory not empty/v);
 	})(),
 );

@@ -170,7 +170,7 @@ describe('missing permissions', () => {
 
 	it('prints a minimal Role that grants them', () => {
 		const [found] = triage(withPermissions(partialPermissions)).findings;
-		expect(formatNeeds(findOption(found!, 'wait')?.needs)).toContain(
+		expect(findOption(found!, 'wait')?.effect).toContain(
 			'{"apiVersion":"rbac.authorization.k8s.io/v1","kind":"Role","metadata":{"name":"helm-release","namespace":"shop"},"rules":[{"apiGroups":[""],"resources":["pods"],"verbs":["list"]},{"apiGroups":[""],"resources":["pods/log"],"verbs":["get"]}]}',
 		);
 	});

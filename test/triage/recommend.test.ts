@@ -142,9 +142,10 @@ describe('deleting a resource with an immutable field', () => {
 	});
 
 	it('has no command while the upgrade is blocked', async () => {
-		const {command, needs} = findOption(await diagnoseWith([{...blocker, kind: 'failure'}]), 'fix')!;
+		const {command, needs, effect} = findOption(await diagnoseWith([{...blocker, kind: 'failure'}]), 'fix')!;
 		expect(command).toBeNull();
-		expect(formatNeeds(needs)).toContain('A subchart is missing');
+		expect(needs).toContain('a fix for subchart-missing');
+		expect(effect).toContain(blocker.message);
 	});
 });
 

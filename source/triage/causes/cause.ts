@@ -115,9 +115,10 @@ export const buildFix = (title: string, command: OptionCommand, effect: string, 
 	revision: null,
 });
 
-/** For a fix that depends on something only the user knows. The command shows what they need to decide. */
+/** For a command that only reads. Its title says what it shows, which must be more than the evidence does. */
 export const buildInspection = (title: string, command: OptionCommand, effect: string): Option => ({
 	...buildFix(title, command, effect, 'Nothing to undo: the command only reads.'),
+	id: 'inspect',
 	risk: 'low',
 });
 

@@ -4,7 +4,7 @@ import type {History} from '../../release/history/types.ts';
 import type {ReadFailure} from '../../session/read-errors.ts';
 import type {CachedSession} from '../../session/types.ts';
 import type {ManualEdit, TimelineEntry} from '../timeline-entry.ts';
-import type {ValueEdit} from '../options/upgrade-options.ts';
+import type {ValueEdit} from '../options/value-edits.ts';
 import type {DecodedRevision} from '../revisions.ts';
 import type {Change, Evidence, Facts, Impact, Option, OptionId, ResourceReference, Setting, Triage} from '../types.ts';
 
@@ -48,6 +48,8 @@ export type Cause = {
 	/** Pod failures with the same key are reported as one finding. */
 	readonly groupKey?: string;
 	readonly avoid?: readonly string[];
+	/** What to do before any option that changes something. */
+	readonly caution?: string;
 	/** Defaults to what the impact implies. */
 	readonly severity?: Severity;
 	/** A state of the release, such as a lock or a timeout, which another cause may explain. */
@@ -157,6 +159,14 @@ export type Subject = {
 	readonly listUnchecked?: (facts: Facts) => readonly ReadFailure[];
 };
 
+/** A setting that was seen to be at fault. Of `edits`, the first for which the chart has a value is offered. */
+export type SettingFix = {
+	readonly title: string;
+	readonly note?: string;
+	readonly isGuess?: boolean;
+	readonly edits: readonly ValueEdit[];
+};
+
 /** Why a pod fails or cannot be created, independent of the workload that it belongs to. */
 export type PodFailure = {
 	readonly code: string;
@@ -169,12 +179,7 @@ export type PodFailure = {
 	readonly quote?: string | undefined;
 	/** Identifies the failure across workloads, if their messages can differ. */
 	readonly groupKey?: string;
-	/** An imperative sentence without a final period. */
-	readonly fix: string;
-	/** The value that carries out the fix, if the chart has it. */
-	readonly valueEdit?: ValueEdit;
-	/** For a failure that no upgrade can fix: the kubectl arguments that show what to repair. */
-	readonly inspect?: readonly string[];
+	readonly fix?: SettingFix | undefined;
 	/** Fields of the failing container, or of any container if none is to blame, that can cause the failure. */
 	readonly containerFields?: readonly string[];
 	readonly podFields?: readonly string[];

@@ -45,7 +45,7 @@ async function tryFixes(
 ): Promise<{readonly trials: ReadonlyMap<string, Outcome>; readonly notChecked: readonly string[]}> {
 	const fixes = options.flatMap(({request, candidates = []}) => [
 		request?.release === undefined ? getValueChanges(request) : [],
-		...candidates.map(setting => [setting]),
+		...candidates,
 	]);
 	const trials = new Map<string, Outcome>();
 	const reasons = new Set<string>();

@@ -155,7 +155,7 @@ export function offerKeepEdit(
 	const subject = `the edit of ${formatResource(resource)}`;
 	const values = listEditedValues(facts, resource);
 	const candidates = facts.values === undefined ? listCandidates(facts, resource, objects) : [];
-	const untried = candidates.length > 0 && {candidates};
+	const untried = candidates.length > 0 && {candidates: candidates.map(setting => [setting])};
 	if (!isComplete([resource], values)) {
 		return {...buildChartFix(`Keep ${subject}`, describeChartChange(resource, values)), ...untried};
 	}

@@ -141,6 +141,11 @@ export function warnAboutHooks({history}: Facts, events: readonly string[]): str
 		: `${formatHookNames(hooks)} may have run: a rollback does not undo the effects of hooks.`;
 }
 
+export const addWarning = (option: Option, warning: string): Option => ({
+	...option,
+	effect: `${option.effect} ${warning}`,
+});
+
 export const implicitTargetWarning =
 	'Do not run helm rollback without a revision: it picks the previous one, even if that failed.';
 

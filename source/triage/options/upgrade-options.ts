@@ -3,16 +3,13 @@ import type {Release} from '../../helm/types.ts';
 import {getKeySensitivity} from '../../redact/secret-names.ts';
 import {findBlockingRecord, getLastRevision} from '../../release/history/revisions.ts';
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
-import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
+import {lookupField} from '../../shared/field-path.ts';
 import {isJsonEqual, isList, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {Prerequisite} from '../prerequisites.ts';
 import {formatValueFlag, type UpgradeOptions, type ValueChange, type ValueSetting} from '../request.ts';
 import {buildTriageCommand, buildUpgradeOption} from './options.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
-import {perturb, type Outcome} from '../../values/experiment.ts';
-import {mentionsValue, type RenderedChange} from '../../values/fields.ts';
-import {inspectChart} from '../../values/inspect-chart.ts';
-import {listKnownPaths} from '../../values/intended.ts';
+import type {Outcome} from '../../values/experiment.ts';
 import {
 	formatValuePath,
 	listLeaves,
@@ -28,8 +25,6 @@ import type {Facts, Option} from '../types.ts';
 /** Beyond these limits, a command is too long to review. */
 const maxValueFlags = 4;
 const maxValueLength = 120;
-
-const causeFixedFirst = 'the cause fixed first; add --set or --chart if the fix is in the values or chart';
 
 export const getLatestRelease = ({history}: Facts): Release | null =>
 	getLastRevision(history)?.record.decoded?.release ?? null;
@@ -142,7 +137,7 @@ export const offerCrdUpgrade = (facts: Facts, input: Pick<UpgradeInput, 'whyChar
 /** Only a failed revision is worth repeating unchanged. */
 export const offerRetry = (facts: Facts, effect: string): Option =>
 	getLastRevision(facts.history)?.status === 'failed'
-		? offerUpgrade(facts, {effect, needs: causeFixedFirst})
+		? offerUpgrade(facts, {effect, needs: 'the cause fixed first'})
 		: buildUpgradeOption(effect);
 
 const canPrint = ({redactor}: Facts, text: string): boolean =>
@@ -205,16 +200,6 @@ function listRestoringChanges(
 	return unique.length > 0 && unique.length <= maxValueFlags ? unique : null;
 }
 
-/** Identifies the Helm value behind a field by its conventional key and its content. */
-export type ValueEdit = {
-	readonly key: RegExp;
-	/** The end of the field's path, such as `readinessProbe.httpGet.port`. A render then finds the value under any key. */
-	readonly field?: string;
-	readonly from: string;
-	/** Null if only the user can choose the new value. */
-	readonly to: string | number | null;
-};
-
 const settableValues = new WeakMap<Release, readonly Assignment[]>();
 
 /** Setting an index of a default list would drop the rest of that list, so its items are left out. */
@@ -233,14 +218,14 @@ export function listSettableValues(release: Release | null): readonly Assignment
 	return values;
 }
 
-const listValuesEqualTo = (release: Release | null, content: string): readonly Assignment[] =>
+export const listValuesEqualTo = (release: Release | null, content: string): readonly Assignment[] =>
 	listSettableValues(release).filter(({value}) => (typeof value === 'number' ? String(value) : value) === content);
 
 /** Finds the only matching value, or the only one that is named after the resource. */
 export function findValuePath(
 	facts: Facts,
 	resourceName: string,
-	{key, from}: Omit<ValueEdit, 'to'>,
+	{key, from}: {readonly key: RegExp; readonly from: string},
 ): ValuePath | null {
 	const matches = listValuesEqualTo(getLatestRelease(facts), from).filter(({path}) => key.test(path.join('.')));
 	const named = matches.filter(({path}) => resourceName.replaceAll('-', '').endsWith(String(path[0]).toLowerCase()));
@@ -248,73 +233,6 @@ export function findValuePath(
 	return match !== undefined && others.length === 0 && canPrint(facts, formatValuePath(match.path))
 		? match.path
 		: null;
-}
-
-const maxCandidates = 6;
-
-/** Lists the values that may set a field: those with its content, and unset ones that are named like it. */
-function listCandidates(facts: Facts, {key, field, from, to}: ValueEdit): readonly ValueSetting[] {
-	const release = getLatestRelease(facts);
-	if (release === null || field === undefined) {
-		return [];
-	}
-
-	const [head, ...rest] = field.split('.');
-	const blocks = listKnownPaths({defaults: release.chartValues, usage: inspectChart(release)}).filter(
-		path => path.at(-1) === head,
-	);
-	const paths = [
-		...listValuesEqualTo(release, from).map(({path}) => path),
-		...blocks.map(path => [...path, ...rest]),
-	];
-	const isNamed = ({path}: ValueSetting): boolean => key.test(formatValuePath(path));
-	return listUniqueChanges(paths.flatMap(path => createSetting(facts, {path, value: to ?? perturb(from)}) ?? []))
-		.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))
-		.slice(0, maxCandidates);
-}
-
-/** Offers to set one value. Returns null if no value sets the field. */
-export function offerValueEdit(facts: Facts, resourceName: string, edit: ValueEdit): Option | null {
-	const {field = '', to} = edit;
-	const candidates = listCandidates(facts, edit);
-	const rendered = candidates.flatMap(candidate => {
-		const trial = findTrial(facts, [candidate]);
-		return trial === undefined ? [] : [{path: candidate.path, fields: trial.fields}];
-	});
-	const setsField = ({name, path, after}: RenderedChange): boolean =>
-		name === resourceName &&
-		listLeaves([after], true).some(
-			leaf =>
-				formatFieldPath([...path, ...leaf.path.slice(1)]).endsWith(field) &&
-				(to === null || mentionsValue(leaf.value, to)),
-		);
-	const [proven] = rendered
-		.filter(({fields}) => fields.some(change => setsField(change)))
-		.toSorted((a, b) => a.fields.length - b.fields.length);
-	const guess = findValuePath(facts, resourceName, edit);
-	const path = proven?.path ?? (rendered.some(other => isJsonEqual(other.path, guess)) ? null : guess);
-	const setting = path && createSetting(facts, {path, value: to ?? 'VALUE'});
-	const untried = facts.values === undefined && candidates.length > 0 ? {candidates} : null;
-	if (setting === null) {
-		return (
-			untried && {
-				...buildUpgradeOption(`Change the value or template that sets ${field}.`),
-				title: `Correct ${field}`,
-				...untried,
-			}
-		);
-	}
-
-	const name = formatValuePath(setting.path);
-	return {
-		...untried,
-		...offerUpgrade(facts, {
-			title: `Upgrade with ${to === null ? `another ${name}` : `${name}=${to}`}`,
-			effect: `Changes ${name} and keeps all other values.`,
-			values: [setting],
-			...(to === null && {needs: `a new value for ${name}`, isIncomplete: true}),
-		}),
-	};
 }
 
 /** Offers to set values that derive from the supplied ones at `source`. A secret or a long list gets no command. */

@@ -201,7 +201,7 @@ function adviseUnderFlux(facts: Facts, flux: FluxFacts, cause: Cause, advice: Ad
 	const notes = [status, ...(concernsEdits || preferred?.id === 'fix' ? [describeDriftCorrection(flux)] : [])];
 	return {
 		options,
-		recommended: first?.id ?? null,
+		recommended: first === undefined || first.id === 'inspect' ? null : first.id,
 		avoid: isInfo ? advice.avoid : [...listWarnings(facts, flux), ...advice.avoid],
 		evidence: [
 			...(advice.evidence ?? []),

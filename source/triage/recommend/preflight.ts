@@ -50,13 +50,17 @@ export type Objection = {
 	readonly mustWait?: boolean;
 };
 
-const formatBlockers = ([first, ...others]: readonly PreflightBlocker[]): string =>
-	`${first!.code}${first!.object === null ? '' : ` (${first!.object})`}: ${first!.message}` +
-	(others.length === 0 ? '' : ` The plan lists ${others.length} more.`);
-
-const toFlags = (blockers: readonly PreflightBlocker[]): readonly string[] => [
-	...new Set(blockers.map(({code}) => `--acknowledge=${code}`)),
-];
+/** The prerequisite names the blocker, and the effect explains it. */
+function describeBlockers(blockers: readonly PreflightBlocker[]): {readonly need: string; readonly blocker: string} {
+	const [{code, object, message}, ...others] = blockers as [PreflightBlocker, ...PreflightBlocker[]];
+	const flags = [...new Set(blockers.map(item => `--acknowledge=${item.code}`))].join(' ');
+	const subject = object === null || message.includes(object.split('/').at(-1)!) ? '' : `${object}: `;
+	const more = others.length === 0 ? '' : ` The plan lists ${others.length} more.`;
+	return {
+		need: blockers.every(({canAcknowledge}) => canAcknowledge) ? `a fix, or ${flags}` : `a fix for ${code}`,
+		blocker: `Blocked by preflight: ${subject}${message}${more}`,
+	};
+}
 
 /** The plan may know of a risk that the detector did not. */
 export function checkPlanRisk({request, risk}: Option, preflight?: Preflight): Objection {
@@ -84,20 +88,13 @@ export function checkPreflight(facts: Facts, {request, needs}: Option, preflight
 	const command = built.command === null ? built : {...built, needs};
 	const serious = [...harm, ...failure];
 	if (harm.length > 0 || (failure.length > 0 && request.action === 'rollback')) {
-		const canAccept = serious.every(({canAcknowledge}) => canAcknowledge);
-		return {
-			command,
-			risk: 'high',
-			isUnsafe: true,
-			blocker: `Blocked by preflight: ${formatBlockers(serious)}`,
-			...(canAccept && {needs: [`${toFlags(serious).join(' ')}, if you accept that`]}),
-		};
+		const {need, blocker} = describeBlockers(serious);
+		return {command, risk: 'high', isUnsafe: true, blocker, needs: [need]};
 	}
 
 	if (failure.length > 0) {
-		const accept = failure.every(({canAcknowledge}) => canAcknowledge) ? `, or ${toFlags(failure).join(' ')}` : '';
-		const first = `a fix for its blocker${accept}. ${formatBlockers(failure).replace(/\.$/u, '')}`;
-		return {command: postpone(command, first), mustWait: true};
+		const {need, blocker} = describeBlockers(failure);
+		return {command: postpone(command, need), blocker, mustWait: true};
 	}
 
 	if (permission.length > 0) {

@@ -3,6 +3,7 @@ import {getMatchScore} from '../detect/live-state.ts';
 import type {Cause, Blame} from '../causes/types.ts';
 import {hasMisplacedRecords, lockRuleIds} from '../link/rank.ts';
 import type {Problem} from '../link/types.ts';
+import {addWarning} from '../options/options.ts';
 import type {Advice, Facts, OptionId} from '../types.ts';
 import {assessOption, runsRollback} from './assess.ts';
 import {adviseForOwners} from './gitops.ts';
@@ -14,9 +15,16 @@ function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advic
 	const {fixes, recommended, rollbackWarning, avoid} = cause;
 	if (blame === null || recommended !== undefined) {
 		return {
-			options: fixes,
+			options: fixes.map(option =>
+				runsRollback(option) && rollbackWarning !== undefined ? addWarning(option, rollbackWarning) : option,
+			),
 			recommended: recommended ?? null,
-			avoid: [...(rollbackWarning === undefined ? [] : [rollbackWarning]), ...(avoid ?? [])],
+			avoid: [
+				...(rollbackWarning === undefined || fixes.some(option => runsRollback(option))
+					? []
+					: [rollbackWarning]),
+				...(avoid ?? []),
+			],
 		};
 	}
 
@@ -62,7 +70,9 @@ function proposeOptions(facts: Facts, {root, impact, states: [state]}: Problem, 
 	}
 
 	// How to get back from a failed hook does not depend on why it failed. Otherwise the cause decides what to deploy.
-	const keepsAll = state.rule === 'hook-failed' || (own.options.length === 0 && state.rule !== 'not-ready');
+	const keepsAll =
+		state.rule === 'hook-failed' ||
+		(root.isReleaseState === true && own.options.length === 0 && state.rule !== 'not-ready');
 	const inherited = state.fixes.filter(
 		({id, title}) =>
 			(keepsAll || !['rollback', 'upgrade', 'fix'].includes(id)) &&
@@ -102,6 +112,9 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 	const assessed = proposal.options
 		// With a moved record, Helm would report success in the wrong namespace (verified on Helm 3 and 4).
 		.filter(({id}) => !(helmOptionIds.has(id) && hasMisplacedRecords(facts)))
+		.map(option =>
+			root.caution === undefined || option.id === 'inspect' ? option : addWarning(option, root.caution),
+		)
 		.map(option => assessOption(facts, option, {rule, survivesRollback, check}));
 	const preferred = assessed.find(({option}) => option.id === proposal.recommended && symptomOf === undefined);
 	const fallback = assessed.find(

@@ -180,9 +180,7 @@ function offerRollback(
 		...buildRollbackOption(facts, {to, risk: isSafe ? (isPlain ? 'low' : 'medium') : 'high'}),
 		isGuess,
 		...(causedByRollback && {title: `Return to revision ${to}`}),
-		effect: [isGuess && 'This is a guess: nothing ties the failure to a change.', effect, warning]
-			.filter(Boolean)
-			.join(' '),
+		effect: warning === null ? effect : `${effect} ${warning}`,
 	};
 	return {
 		isSafe,
@@ -230,14 +228,14 @@ export function recommendFix(facts: Facts, cause: Cause, blame: Blame): Pick<Fin
 	const forward = reversal === null ? null : offerFixForward(facts, cause, blame, reversal);
 	const fixes = cause.fixes.map(fix => (fix.id === 'upgrade' ? (forward ?? fix) : fix));
 	const undo = rollback?.isSafe === true ? rollback.option : offerRevert(facts, blame);
-	const options = [
-		...(cause.prefersFix === true ? [...fixes, undo] : [undo, ...fixes]),
-		forward,
-		rollback?.option ?? null,
-	]
+	// A setting that was seen to be at fault is a better lead than the time of a change.
+	const hasProvenFix = fixes.some(fix => fix.id === 'upgrade' && fix.command !== null && fix.isGuess === false);
+	const prefersFix = cause.prefersFix === true || (undo?.isGuess === true && hasProvenFix);
+	const options = [...(prefersFix ? [...fixes, undo] : [undo, ...fixes]), forward, rollback?.option ?? null]
 		.filter(option => option !== null)
 		.filter(({id}, index, all) => all.findIndex(other => other.id === id) === index);
-	return {options, recommended: undo === null && cause.fixes.length === 0 ? null : options[0]!.id};
+	const best = options.find(option => option.id !== 'inspect' && (option === undo || option !== rollback?.option));
+	return {options, recommended: best?.id ?? null};
 }
 
 /** Replaces the target chosen from the records alone if the main finding recommends another revision. */

@@ -137,10 +137,10 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await expectCause('duplicate-resource');
 		await deploy([web, workload({name: 'api'})]);
 	},
-	async 'a load balancer without an address'({deploy, follow, setStatus, skipGracePeriods}) {
+	async 'a load balancer without an address'({deploy, setStatus, skipGracePeriods, expectCause}) {
 		await deploy([web, service({type: 'LoadBalancer'})]);
 		skipGracePeriods();
-		await follow('load-balancer-pending', /^kubectl describe service\/web/v);
+		await expectCause('load-balancer-pending');
 		await setStatus('service/web', {loadBalancer: {ingress: [{hostname: 'web.example.test'}]}});
 	},
 	'an autoscaler without a target': badUpgrade(
@@ -149,14 +149,14 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		[web],
 		[web, autoscaler('gone')],
 	),
-	async 'an autoscaler without requests or metrics'({deploy, expectCause, follow, skipGracePeriods, trial, major}) {
+	async 'an autoscaler without requests or metrics'({deploy, expectCause, skipGracePeriods, trial, major, inspect}) {
 		const sized = workload({container: {resources: {requests: {cpu: '10m'}}}});
 		await deploy([sized]);
 		await deploy([web, autoscaler('web')]);
 		skipGracePeriods();
 		await expectCause('autoscaler-request-missing');
 		await deploy([sized, autoscaler('web')]);
-		await follow('autoscaler-metrics-unavailable', /^kubectl get apiservices/v);
+		await inspect('autoscaler-metrics-unavailable', /^kubectl get apiservices/v);
 		// The test cluster cannot run metrics-server, so it goes back to no autoscaler.
 		await trial.helm(major, ['rollback', 'shop', '1']);
 	},
@@ -184,7 +184,7 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await createClusterResources(storageClass(namespace));
 		await deploy([claim({storageClassName: namespace})]);
 		skipGracePeriods();
-		await follow('provisioning-failed', /^kubectl describe persistentvolumeclaim\/data/v);
+		await expectCause('provisioning-failed');
 		await createClusterResources(volume(namespace, {claimRef: {namespace, name: 'data'}}));
 	},
 	async 'a claim that no pod mounts'({createClusterResources, deploy, expectCause, trial: {namespace}}) {
@@ -200,12 +200,12 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 	'a lost volume': withBoundClaim(async ({trial, follow}) => {
 		await trial.kubectl(['delete', `pv/${trial.namespace}`, '--wait=false']);
 		await trial.kubectl(['patch', `pv/${trial.namespace}`, removeFinalizers]);
-		await follow('volume-lost', /^kubectl describe/v);
+		await expectCause('volume-lost');
 		await apply(trial, volume(trial.namespace, {}));
 	}),
 	'a failed resize': withBoundClaim(async ({setStatus, follow}) => {
 		await setStatus('pvc/data', condition('ControllerResizeError', 'True', 'QuotaExceeded'));
-		await follow('volume-resize-failed', /^kubectl describe/v);
+		await expectCause('volume-resize-failed');
 		await setStatus('pvc/data', {conditions: null});
 	}),
 	'a claim deleted while in use': withBoundClaim(async ({trial, follow, deploy}) => {

@@ -7,7 +7,7 @@ import {diagnoseFacts} from '../../../source/actions/diagnose.ts';
 import {createCachedSession} from '../../../source/session/cache.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {collectReleaseFacts, type TriageQuery} from '../../../source/triage/pipeline.ts';
-import type {Triage} from '../../../source/triage/types.ts';
+import type {Facts, Triage} from '../../../source/triage/types.ts';
 import {valueOf} from '../../scenarios/value-of.ts';
 import {claim, resource, toManifestText, type Manifest} from '../../support/builders/manifests.ts';
 import {getBundle} from '../harness/built.ts';
@@ -16,12 +16,32 @@ import {apply, until, type Major, type Trial} from '../harness/trial.ts';
 
 const {signal} = new AbortController();
 
+/** A simulated container writes no log of its own. */
+function replaceLogs({health}: Facts, lines: readonly string[] | undefined): Facts['health'] {
+	if (!health.known || lines === undefined) {
+		return health;
+	}
+
+	const workloads = (health.value.workloads ?? []).map(item => ({
+		...item,
+		logs: (item.logs ?? []).map(log => ({...log, lines})),
+	}));
+	return {...health, value: {...health.value, workloads}};
+}
+
 /** With `isOverdue`, the grace periods for pods and controllers count as expired. */
-export async function diagnose(session: Session, query: TriageQuery, isOverdue: boolean): Promise<Triage> {
+export async function diagnose(
+	session: Session,
+	query: TriageQuery,
+	isOverdue: boolean,
+	log?: readonly string[],
+): Promise<Triage> {
 	const cached = createCachedSession(session);
 	const read = await valueOf(collectReleaseFacts(session, {...query, live: true}, signal, cached));
 	const now = read.facts.now! + (isOverdue ? 600_000 : 0);
-	return valueOf(diagnoseFacts(cached, {...read, facts: {...read.facts, now}}, signal));
+	return valueOf(
+		diagnoseFacts(cached, {...read, facts: {...read.facts, now, health: replaceLogs(read.facts, log)}}, signal),
+	);
 }
 
 export async function openRelease(trial: Trial, major: Major) {
@@ -42,10 +62,11 @@ export async function openRelease(trial: Trial, major: Major) {
 	const shell = async (command: string) =>
 		execa('bash', ['-o', 'pipefail', '-c', command], {env: environment, extendEnv: false});
 	let isOverdue = false;
+	let log: readonly string[] | undefined;
 	const waitFor = async (check: (triage: Triage) => void): Promise<Triage> =>
 		vi.waitFor(
 			async () => {
-				const triage = await diagnose(session, {namespace, name: 'shop'}, isOverdue);
+				const triage = await diagnose(session, {namespace, name: 'shop'}, isOverdue, log);
 				check(triage);
 				return triage;
 			},
@@ -89,6 +110,9 @@ export async function openRelease(trial: Trial, major: Major) {
 			const second = Math.ceil(Date.now() / 1000);
 			await until('the next second', async () => Date.now() > second * 1000);
 		},
+		setLog(lines: readonly string[]): void {
+			log = lines;
+		},
 		skipGracePeriods(): void {
 			isOverdue = true;
 		},
@@ -126,9 +150,17 @@ export async function openRelease(trial: Trial, major: Major) {
 			);
 			await apply(trial, ...manifests);
 		},
+		/** Runs the option that only reads, which is never the recommended one. */
+		async inspect(code: string, expectedCommand: RegExp): Promise<void> {
+			const {findings, recommended} = await expectCause(code);
+			const command = findings[0]?.options.find(({id}) => id === 'inspect')?.command ?? '';
+			expect(recommended).toBeNull();
+			expect(command).toMatch(expectedCommand);
+			await shell(command);
+		},
 		async follow(code: string, expectedCommand: RegExp): Promise<void> {
 			const {recommended} = await expectCause(code);
-			const command = recommended?.command ?? '';
+			const command = recommended?.helmCommand ?? recommended?.command ?? '';
 			expect(command).toMatch(expectedCommand);
 			const plan = /^helm-triage (?:delete-pod|repair|restart|rollback|upgrade) /v.test(command)
 				? await shell(`${command} --dry-run -o json`)

@@ -1,8 +1,8 @@
 /** Workload failures whose fix is not a rollback. */
 import {expect} from 'vitest';
-import {resource, service, workload, type Manifest} from '../../support/builders/manifests.ts';
+import {claim, resource, service, workload, type Manifest} from '../../support/builders/manifests.ts';
 import {until} from '../harness/trial.ts';
-import {badUpgrade, type Incident} from './release.ts';
+import {badUpgrade, volume, type Incident} from './release.ts';
 
 const containerStatus = (name: string, fields: object) => [
 	{name, image: name, imageID: '', ready: false, restartCount: 0, ...fields},
@@ -33,6 +33,27 @@ const failedJob =
 		await expectCause(code);
 		await trial.kubectl(['delete', 'job/import']);
 		await deploy([job('import')]);
+	};
+
+const crashedStatus = (terminated: object) => ({
+	...readiness('False'),
+	containerStatuses: containerStatus('main', {
+		restartCount: 3,
+		state: {waiting: {reason: 'CrashLoopBackOff'}},
+		lastState: {terminated},
+	}),
+});
+
+/** The container runs for as long as the default liveness probe allows, and logs its progress. */
+const slowStart =
+	(container: object, flags: readonly string[], command: RegExp): Incident =>
+	async ({deploy, findPod, setStatus, setLog, follow}) => {
+		await deploy([workload({container})], ...flags, '--wait');
+		const now = Date.now();
+		const at = (seconds: number): string => new Date(now + (seconds - 30) * 1000).toISOString();
+		setLog([5, 15, 25].map(seconds => `${at(seconds)} Loading part ${seconds}`));
+		await setStatus(await findPod(), crashedStatus({exitCode: 143, startedAt: at(0), finishedAt: at(29)}));
+		await follow('liveness-probe', command);
 	};
 
 /** `fix` provides what the init container waits for, after which the pod starts. */
@@ -83,14 +104,14 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		message: 'The node was low on resource: memory.',
 	}),
 	'a pod that the kubelet rejects': failedJob('pod-failed', job('import', 'manual'), {reason: 'OutOfcpu'}),
-	async 'a node that is not ready'({deployHealthy, findPod, setStatus, follow}) {
+	async 'a node that is not ready'({deployHealthy, findPod, setStatus, inspect}) {
 		await deployHealthy([workload()]);
 		const pod = await findPod();
 		await setStatus(pod, readiness('False'));
-		await follow('node-not-ready', /^kubectl describe node\//v);
+		await inspect('node-not-ready', /^kubectl describe node\//v);
 		await setStatus(pod, readiness('True'));
 	},
-	async 'a pod stuck in Terminating'({deploy, trial, follow, skipGracePeriods}) {
+	async 'a pod stuck in Terminating'({deploy, trial, skipGracePeriods, expectCause}) {
 		// Only an unscheduled pod keeps its finalizers under kwok.
 		await deploy([workload({kind: 'StatefulSet', pod: {schedulerName: 'absent'}})]);
 		await until('the finalizer is set', async () => {
@@ -103,10 +124,10 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		await trial.kubectl(['delete', 'pod/web-0', '--wait=false']);
 		await deploy([workload({kind: 'StatefulSet'})]);
 		skipGracePeriods();
-		await follow('pod-terminating', /^kubectl get pod\/web-0/v);
+		await expectCause('pod-terminating');
 		await trial.kubectl(['patch', 'pod/web-0', '--patch={"metadata":{"finalizers":null}}']);
 	},
-	async 'a webhook without a Service'({createClusterResources, deploy, follow, trial}) {
+	async 'a webhook without a Service'({createClusterResources, deploy, trial, expectCause}) {
 		const {namespace} = trial;
 		const webhook = {
 			name: 'pods.example.test',
@@ -121,7 +142,7 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 			}),
 		);
 		await deploy([workload()]);
-		await follow('webhook-unavailable', /^kubectl get validatingwebhookconfigurations/v);
+		await expectCause('webhook-unavailable');
 		await trial.kubectl(['delete', `validatingwebhookconfiguration/${namespace}`]);
 	},
 	'an init container that waits for a missing Service': waitingInitContainer(
@@ -156,6 +177,41 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		};
 		await setStatus(await findPod(), {...readiness('False'), containerStatuses: containerStatus('main', killed)});
 		await follow('oom-killed', /upgrade shop --set='resources\.limits\.memory=128Mi' /v);
+	},
+	'a slow start, in a chart with a startup probe': slowStart(
+		{livenessProbe: {tcpSocket: {port: 80}}, startupProbe: '{{ toJson .Values.web.startupProbe }}'},
+		['--set=web.enabled=true'],
+		/--set='web\.startupProbe\.failureThreshold=30' --set='web\.startupProbe\.tcpSocket\.port=80' /v,
+	),
+	'a slow start, in a chart with only a liveness probe': slowStart(
+		{livenessProbe: '{{ toJson .Values.livenessProbe }}'},
+		['--set=livenessProbe.tcpSocket.port=80'],
+		/upgrade shop --set='livenessProbe\.initialDelaySeconds=300' /v,
+	),
+	async 'a claim that the user cannot write to'({deploy, findPod, setStatus, follow, createClusterResources, trial}) {
+		await createClusterResources(volume(trial.namespace, {}));
+		await deploy(
+			[
+				claim({storageClassName: trial.namespace}),
+				workload({
+					container: {
+						securityContext: '{{ toJson .Values.securityContext }}',
+						volumeMounts: [{name: 'data', mountPath: '/data'}],
+					},
+					pod: {
+						securityContext: '{{ toJson .Values.podSecurityContext }}',
+						volumes: [{name: 'data', persistentVolumeClaim: {claimName: 'data'}}],
+					},
+				}),
+			],
+			'--set=securityContext.runAsUser=1000',
+			'--wait',
+		);
+		await setStatus(
+			await findPod(),
+			crashedStatus({exitCode: 1, message: 'FATAL open /data/db: permission denied'}),
+		);
+		await follow('crash-loop', /upgrade shop --set='podSecurityContext\.fsGroup=1000' /v);
 	},
 	async 'a bad value whose rollback the API server rejects'({deployHealthy, deploy, expectCause, follow, trial}) {
 		const manifests = [workload({pod: {nodeSelector: {'kubernetes.io/os': '{{ .Values.os }}'}}})];

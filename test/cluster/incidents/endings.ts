@@ -113,7 +113,7 @@ export const endings: Readonly<Partial<Record<string, Ending>>> = {
 	'values-changed': fixedApplication,
 	'install-killed': asUpgrade([unreadyPods, /use helm upgrade --install/v], ...workingPods),
 	'install-killed-with-claims': {
-		states: [unreadyPods, /add --set or --chart if the fix is in the values/v],
+		states: [unreadyPods],
 		// A StatefulSet never replaces its unready pod, which the printed upgrade deletes and Helm does not.
 		async change(scene) {
 			await scene.cli.act('upgrade', 'api', '--set=fate=');
@@ -126,7 +126,7 @@ export const endings: Readonly<Partial<Record<string, Ending>>> = {
 		...workingPods,
 	),
 	// No event of a simulated pod says why it was not ready.
-	'upgrade-recovered': withFlags(/Option: Review what revision 2 changed/v, ...workingPods),
+	'upgrade-recovered': withFlags(/Revision 2 failed and was rolled back/v, ...workingPods),
 	'upgrade-killed-in-hook': withFlags(/Upgrade to revision 2 was interrupted/v, '--set=fates.pre-upgrade='),
 	'pre-upgrade-hook-failed': fixedHook('pre-upgrade'),
 	'post-upgrade-hook-failed': fixedHook('post-upgrade'),

@@ -11,7 +11,7 @@ export function expectAnswer(
 	expect(findings[0]?.title).toMatch(headline);
 	expect(findings[0]?.changes?.[0]?.summary ?? '').toMatch(change ?? /^$/v);
 	expect(findings[0]?.changes?.[0]?.confidence === 'cannot-tell').toBe(isCandidate);
-	expect(recommended?.title).toMatch(fix);
+	expect(recommended?.title ?? '').toMatch(fix ?? /^$/v);
 	expect(json).not.toContain('-Pw-');
 	if (needsManualFix) {
 		expect(

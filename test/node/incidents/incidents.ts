@@ -35,8 +35,8 @@ export type Incident = {
 	readonly headline: RegExp;
 	/** The first blamed change, or null if none may be blamed. */
 	readonly change: RegExp | null;
-	/** The title of the recommended option. */
-	readonly fix: RegExp;
+	/** The title of the recommended option, or null if none may be recommended. */
+	readonly fix: RegExp | null;
 	/** Nothing in the error points at the change, so it is only the first candidate. */
 	readonly isCandidate?: boolean;
 	/** No command can restore the service, so no rollback may look safe. */
@@ -227,7 +227,7 @@ export const incidents: Readonly<Record<string, Incident>> = {
 		},
 		headline: /Service\/cache.*release \S+-copy\/cache.*no ready endpoints/v,
 		change: null,
-		fix: /^Triage release \S+-copy\/cache$/v,
+		fix: null,
 		needsManualFix: true,
 	},
 	'worker-never-reconnects': {
@@ -328,7 +328,7 @@ threading.Thread(target=work).start()`;
 		headline: /column "v1" does not exist/v,
 		isCandidate: true,
 		change: /tag 1 → 2/v,
-		fix: /^(?!Roll back|Upgrade with tag)/v,
+		fix: null,
 		needsManualFix: true,
 	},
 	'migration-job-fails': {
@@ -390,7 +390,7 @@ threading.Thread(target=work).start()`;
 		},
 		headline: /Job\/seed.*No such file/v,
 		change: null,
-		fix: /Job\/seed/v,
+		fix: null,
 		needsManualFix: true,
 	},
 	'pre-delete-hook-refuses': {
@@ -401,7 +401,7 @@ threading.Thread(target=work).start()`;
 		},
 		headline: /Job\/guard.*confirmDeletion/v,
 		change: null,
-		fix: /log of Job\/guard/v,
+		fix: null,
 		needsManualFix: true,
 	},
 };

@@ -131,11 +131,19 @@ describe('following dependencies', () => {
 			before: [withEnv({DB_HOST: 'db'}, '0'), service()],
 			live: [...crash(web, 'Error: getaddrinfo ENOTFOUND db'), service()],
 		});
-		expect(finding).toMatchObject({cause: {code: 'dependency-missing'}, changes: [], recommended: 'fix'});
+		expect(finding).toMatchObject({cause: {code: 'dependency-missing'}, changes: [], options: []});
 	});
 
 	it.each([
-		['db', {cause: {code: 'dependency-down'}, upstream: {namespace: 'shop', name: 'db'}, recommended: 'fix'}],
+		[
+			'db',
+			{
+				cause: {code: 'dependency-down'},
+				upstream: {namespace: 'shop', name: 'db'},
+				recommended: null,
+				options: [{id: 'inspect'}],
+			},
+		],
 		['postgres', {cause: {code: 'crash-loop'}, recommended: 'rollback'}],
 	])(
 		'blames a server without endpoints only if the client did not just switch to it (from %s)',
@@ -157,7 +165,7 @@ describe('following dependencies', () => {
 	});
 
 	it.each([
-		['write /data/wal: no space left on device', 'volume-data-unusable', 'fix'],
+		['write /data/wal: no space left on device', 'volume-data-unusable', null],
 		['write /tmp/wal: no space left on device', 'crash-loop', 'rollback'],
 		['FATAL: database files are incompatible with server', 'crash-loop', 'rollback'],
 	])('with a claim at /data, reports "%s" as %s', async (error, code, recommended) => {

@@ -154,7 +154,7 @@ describe('the change behind a failure', () => {
 		const {findings, recommended} = await diagnose([{}, {mode: 'red'}], {values: {}, since, failure});
 		expect(findings[0]?.changes).toEqual([]);
 		expect(findings.find(({row}) => row === 'values-changed-alone')?.confidence).toBe('cannot-tell');
-		expect(recommended?.id).toBe('upgrade');
+		expect(recommended).toBeNull();
 	});
 
 	it('looks past later revisions that kept the bad value', async () => {
@@ -183,7 +183,7 @@ describe('the change behind a failure', () => {
 			{values: {tag: 'bad'}, since: 2001, failure: pullError},
 			{values: {}, since: 1001, failure: crash()},
 		);
-		expect(findings[0]?.recommended).toBe('upgrade');
+		expect(findings[0]?.recommended).toBeNull();
 		expect(findings[0]?.options.at(-1)?.effect).toEqual(wording('revision 1'));
 	});
 

@@ -134,7 +134,7 @@ describe('ignored values', () => {
 			wording('engine.startupProbe.failureThreshold'),
 			'{{ .Values.engine.startupProbe.failureThreshold }}{{ range .Values.engine.models }}{{ .name }}{{ end }}',
 		],
-		[90, wording(), '{{ range .Values.engine.models }}{{ .startupProbe.failureThreshold }}{{ end }}'],
+		[90, undefined, '{{ range .Values.engine.models }}{{ .startupProbe.failureThreshold }}{{ end }}'],
 	])(
 		'are considered for a probe that was given threshold 90 and has %i',
 		async (failureThreshold, expected, template) => {

@@ -6,7 +6,7 @@ import {getLogEntries} from '../../../source/triage/evidence/log-entries.ts';
 import type {PodFailure} from '../../../source/triage/causes/types.ts';
 import {wording} from '../../support/wording.ts';
 
-const crash = {code: 'crash-loop', reason: null, message: 'crashes', fix: 'Read the log'};
+const crash = {code: 'crash-loop', reason: null, message: 'crashes'};
 const redactor = createRedactor(new Uint8Array(32));
 
 const explainCrash = (failure: PodFailure, log: string): PodFailure =>
@@ -29,15 +29,6 @@ describe('the error behind a crash', () => {
 		],
 	])('reports %s', (expected, log) => {
 		expect(explainCrash(crash, log).message).toEqual(wording(expected));
-	});
-
-	it.each([
-		['listen tcp :80: bind: permission denied', '1023'],
-		['mkdir /data: permission denied', 'fsGroup'],
-		['ERROR: permission denied for schema public', crash.fix],
-		['invalid port "tcp://10.0.0.1:80"', 'enableServiceLinks'],
-	])('suggests a fix for %s', (log, fix) => {
-		expect(explainCrash(crash, log).fix).toEqual(wording(fix));
 	});
 
 	it('quotes only well-known errors of a running container', () => {

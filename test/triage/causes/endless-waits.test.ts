@@ -81,8 +81,8 @@ it('reports an unmounted claim only once it has made Helm time out', async () =>
 });
 
 it.each([
-	[['post-install', 'post-upgrade'], wording('--wait=hookOnly')],
-	[['post-install'], wording('Job/setup')],
+	[['post-install', 'post-upgrade'], [{request: {action: 'upgrade', wait: 'hookOnly'}}]],
+	[['post-install'], []],
 ])('says that --wait kept a hook for %j from running while pods crash', async (events, advice) => {
 	const {findings} = await diagnose({
 		live: run(workload(), waiting('CrashLoopBackOff')),
@@ -95,7 +95,7 @@ it.each([
 		],
 	});
 	expect(JSON.stringify(findings[0]?.evidence)).toEqual(wording('Job/setup'));
-	expect(JSON.stringify(findings[0]?.options)).toEqual(advice);
+	expect(findings[0]?.options).toMatchObject(advice);
 });
 
 it('warns about data loss when it offers to reinstall after a failed install hook', async () => {

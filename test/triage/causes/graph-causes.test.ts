@@ -62,7 +62,8 @@ describe('nodes', () => {
 			],
 		});
 		expect(findings[0]?.title).toMatchInlineSnapshot(`"Deployment/web cannot be scheduled: node a is cordoned."`);
-		expect(recommended?.title).toMatch(/^Uncordon a\b/v);
+		expect(recommended).toBeNull();
+		expect(findings[0]?.options).toMatchObject([{id: 'inspect'}]);
 	});
 });
 

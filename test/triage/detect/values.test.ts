@@ -1,7 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {findValuesForField} from '../../../source/triage/blame/describe.ts';
 import {triage} from '../../../source/triage/evaluate.ts';
-import {offerValueEdit} from '../../../source/triage/options/upgrade-options.ts';
+import {offerValueEdit} from '../../../source/triage/options/value-edits.ts';
 import {formatArguments} from '../../../source/triage/request.ts';
 import {listChangedFields} from '../../../source/values/fields.ts';
 import {workload} from '../../support/builders/manifests.ts';
@@ -122,13 +122,17 @@ describe('wrong types', () => {
 
 it('finds the value of a field by its render, whatever its name', async () => {
 	const facts = await collectFacts({live: [], revisions: [{template: '', chartValues: {port: 80, check: 80}}]});
-	const edit = {key: /port$/v, field: 'data.setting', from: '80', to: 81};
+	const edit = {key: /port$/v, field: 'setting', from: '80', to: 81};
 	expect(offerValueEdit(facts, 'web', edit)?.candidates).toEqual([
-		{kind: 'set', path: ['port'], value: 81},
-		{kind: 'set', path: ['check'], value: 81},
+		[{kind: 'set', path: ['port'], value: 81}],
+		[{kind: 'set', path: ['check'], value: 81}],
 	]);
 
-	const fields = listChangedFields(configMap('80'), configMap('81'));
+	const fields = listChangedFields(
+		configMap('80').replace(/\bdata\b/v, 'spec'),
+		configMap('81').replace(/\bdata\b/v, 'spec'),
+		null,
+	);
 	const outcome = {fields, error: null, mayHideEffect: false};
 	const trials = new Map([
 		['--set=port=81', {...outcome, fields: []}],
@@ -140,7 +144,7 @@ it('finds the value of a field by its render, whatever its name', async () => {
 	};
 	expect(formatArguments(offerValueEdit(rendered, 'web', edit)!.request!)).toEqual(['--set=check=81']);
 	expect(
-		['data.setting', 'data.settings'].map(path =>
+		['spec.setting', 'spec.settings'].map(path =>
 			findValuesForField(rendered, {kind: 'ConfigMap', name: 'web'}, path),
 		),
 	).toEqual([['check'], []]);

@@ -7,18 +7,22 @@ import {findCondition} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {formatCount, chainComparisons} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {formatNames, formatResource, createCause, observe, buildInspection, buildChartFix} from '../../causes/cause.ts';
+import {formatNames, formatResource, createCause, observe, buildInspection} from '../../causes/cause.ts';
 import type {Detector, Cause} from '../../causes/types.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
-import {buildKubectlCommand, type OptionCommand} from '../../options/options.ts';
+import {buildKubectlCommand} from '../../options/options.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findWorkload} from '../../resources/lookup.ts';
-import type {Facts, Workload} from '../../types.ts';
+import type {Facts, Option, Workload} from '../../types.ts';
 import {shortenError} from '../pods/crash-output.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 
-const describeNodes = (facts: Facts, names: readonly string[]): OptionCommand =>
-	buildKubectlCommand(facts, ['describe', ...names.slice(0, 3).map(name => `node/${name}`)], null);
+const inspectNodes = (facts: Facts, names: readonly string[], effect: string): Option =>
+	buildInspection(
+		`Show the conditions and events of ${formatNames(names.map(name => `Node/${name}`))}`,
+		buildKubectlCommand(facts, ['describe', ...names.slice(0, 3).map(name => `node/${name}`)], null),
+		effect,
+	);
 
 const listUnreadyPods = ({pods}: Workload): readonly ApiObject[] =>
 	(pods ?? []).filter(
@@ -61,10 +65,10 @@ export const detectUnreadyNodes: Detector = facts => {
 					observe(resource, `runs ${formatCount(group.length, 'unready pod')} of this release`),
 				],
 				fixes: [
-					buildInspection(
-						`Repair or drain ${formatResource(resource)}`,
-						describeNodes(facts, [resource.name]),
-						'Shows its conditions. By default, pods are evicted after five minutes; a StatefulSet replaces them only once the node is back or deleted.',
+					inspectNodes(
+						facts,
+						[resource.name],
+						'By default, pods are evicted after five minutes; a StatefulSet replaces them only once the node is back or deleted.',
 					),
 				],
 				explains: [resource, ...workloads],
@@ -96,11 +100,6 @@ export function traceToNodes(facts: Facts, cause: Cause): Cause | null {
 
 	const describe = ({reason, taint, names}: typeof main): string =>
 		`${names.length === 1 ? `node ${names[0]} is` : `nodes ${formatNames(names)} are`} ${reason}${taint === undefined ? '' : ` with ${taint}`}`;
-	const fix = buildInspection(
-		`${main.reason === 'cordoned' ? 'Uncordon' : 'Repair'} ${formatNames(main.names)}, or add a node`,
-		describeNodes(facts, main.names),
-		'Shows the state of the nodes. The scheduler retries by itself.',
-	);
 	return {
 		...cause,
 		startsWithWord: false,
@@ -115,6 +114,6 @@ export function traceToNodes(facts: Facts, cause: Cause): Cause | null {
 			),
 			...cause.evidence,
 		],
-		fixes: [main.reason === 'tainted' ? buildChartFix('Add a toleration, or remove the taint') : fix],
+		fixes: main.reason === 'tainted' ? [] : [inspectNodes(facts, main.names, 'The scheduler retries by itself.')],
 	};
 }

@@ -20,11 +20,8 @@ const buildGrantRoleOption = (permissions: readonly Permission[], subject: strin
 	title: 'Grant a minimal Role',
 	risk: 'low',
 	command: null,
-	needs: [
-		`an RBAC administrator to apply this with kubectl apply -f - and bind it to ${subject}: ` +
-			buildMinimalRoles(permissions, suggestedRoleName).join(' '),
-	],
-	effect: 'Grants only the missing permissions.',
+	needs: ['an RBAC administrator'],
+	effect: `Apply this with kubectl apply -f - and bind it to ${subject}: ${buildMinimalRoles(permissions, suggestedRoleName).join(' ')}`,
 	undo: 'Delete the Role and its binding.',
 	revision: null,
 });

@@ -7,5 +7,5 @@ export const quoteError = ({error}: Cause): string => shortenError(error?.text.s
 /** Reports the deeper cause of a workload's failure, which becomes its evidence. */
 export const explainFailure = (
 	{rule, resource, reason, impact}: Cause,
-	cause: Pick<Cause, 'code' | 'summary' | 'fixes'> & Partial<Cause>,
+	cause: Pick<Cause, 'code' | 'summary'> & Partial<Cause>,
 ): Cause => createCause({rule, resource, reason, impact, confidence: 'likely', explains: [resource], ...cause});

@@ -1,6 +1,6 @@
 import {findConditionWithStatus} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
-import {formatResource, observe, suspect, buildInspection, buildDescribeCommand} from '../../causes/cause.ts';
+import {formatResource, observe, suspect} from '../../causes/cause.ts';
 import type {Cause} from '../../causes/types.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import type {Facts} from '../../types.ts';
@@ -41,13 +41,6 @@ export function traceToProducer(facts: Facts, cause: Cause): Cause | null {
 			),
 		],
 		suspects: [suspect(producer, /^spec/u)],
-		fixes: [
-			buildInspection(
-				`Resolve the error of ${formatResource(producer)}`,
-				buildDescribeCommand(facts, producer),
-				'Shows what its controller reports. The pods start once the Secret exists.',
-			),
-		],
 		explains: [cause.resource, producer],
 		avoid: [`Do not create ${formatResource(edge.to)} by hand: its controller owns it.`],
 	});

@@ -5,13 +5,14 @@ import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import {formatReleaseAddress} from '../../../release/address.ts';
+import {compact} from '../../../shared/compact.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
 import {
 	authenticationErrorPattern,
 	connectionErrorPattern,
 	nameResolutionErrorPattern,
 } from '../../facts/failure-kinds.ts';
-import {buildKubectlCommand, buildTriageCommand, buildWaitOption} from '../../options/options.ts';
+import {buildTriageCommand, buildWaitOption} from '../../options/options.ts';
 import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
 import {findStored, findWorkload, isInManifest} from '../../resources/lookup.ts';
 import type {Evidence, Facts, Option, Change, Finding} from '../../types.ts';
@@ -51,7 +52,12 @@ function findServiceProblem(
 	return pods.some(pod => isPodReady(pod)) ? null : {code: 'dependency-down', state: 'has no ready endpoints'};
 }
 
-function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: string, target: number | null): Option {
+function offerServerFix(
+	facts: Facts,
+	{service, upstream}: Dependency,
+	code: string,
+	target: number | null,
+): Option | null {
 	if (upstream !== null && target !== null) {
 		return offerUpstreamRollback(facts, upstream, target);
 	}
@@ -68,13 +74,7 @@ function offerServerFix(facts: Facts, {service, upstream}: Dependency, code: str
 		);
 	}
 
-	return buildInspection(
-		code === 'dependency-down'
-			? `Restore the pods behind ${formatResource(service)}`
-			: `Create ${formatResource(service)}, or correct the host in the values`,
-		buildKubectlCommand(facts, ['get', 'services,pods', '--output=wide'], service.namespace),
-		'Lists the Services and pods that exist.',
-	);
+	return null;
 }
 
 /** What another release did to its server. `target` is the revision to roll it back to. */
@@ -166,7 +166,7 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 			...describeEndpoints(dependency),
 			...(finding?.evidence.filter(({seen, revision}) => seen && revision === null) ?? []),
 		],
-		fixes: [offerServerFix(facts, dependency, code, target)],
+		fixes: compact([offerServerFix(facts, dependency, code, target)]),
 		changes,
 		avoid: isServerAtFault ? [`Do not roll back ${facts.release.name}: the cause is outside this release.`] : [],
 		...(upstream && {upstream}),

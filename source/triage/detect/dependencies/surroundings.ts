@@ -62,7 +62,14 @@ export function traceToUnreadWrite(facts: Facts, cause: Cause, search: ChangeSea
 	const write = listUnreadWrites(facts).find(({workload, container, isFrozen, entry, config}) => {
 		const delay = (onset?.kind === 'first-error' ? onset.time : Infinity) - entry.time!;
 		const fits = (isLogin && config.kind === 'Secret') || (delay >= -maxRotationMs && delay <= maxLeadMs);
-		return isFrozen && fits && isSameResource(workload, cause.resource) && container === cause.error?.container;
+		// What Helm wrote is reported whether or not the container fails.
+		return (
+			entry.source !== 'revision' &&
+			isFrozen &&
+			fits &&
+			isSameResource(workload, cause.resource) &&
+			container === cause.error?.container
+		);
 	});
 	// Without a failed login, a change that the application did see is the better lead.
 	if (write === undefined || (!isLogin && search.blameCause(cause).server !== undefined)) {

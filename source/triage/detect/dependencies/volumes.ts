@@ -11,12 +11,11 @@ import {
 	listPaths,
 	mentionsPath,
 } from '../../facts/failure-kinds.ts';
-import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
 import {findWorkload, listLive} from '../../resources/lookup.ts';
 import {getCreationTime, listRecentRevisions, maxFailureDelayMs} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
-import {buildChartFix, buildInspection, formatResource, observe} from '../../causes/cause.ts';
+import {buildChartFix, formatResource, observe} from '../../causes/cause.ts';
 import {createDeadlockCause} from '../rollouts/rollout-deadlock.ts';
 import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {explainFailure, quoteError} from './explain-failure.ts';
@@ -61,60 +60,42 @@ function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure
 		code: 'claim-shared',
 		summary: `${formatResource(workload)} cannot get ${lock}, which pod ${getName(holder)} also mounts`,
 		suspects: [{resource: cause.resource, path: /^spec\.replicas|\.volumes/u}],
-		fixes: [buildChartFix('Run one replica, or give each pod a claim of its own')],
-		avoid: ['Do not delete the lock file: two writers would corrupt the data.'],
+		fixes: [
+			buildChartFix(
+				'Run one replica, or give each pod a claim of its own',
+				'Do not delete the lock file instead: two writers would corrupt the data.',
+			),
+		],
 	});
 }
 
-const volumeStates: ReadonlyArray<readonly [error: RegExp, state: string, fix: string]> = [
-	[fileModeErrorPattern, 'The file modes are stored on', 'Restore the file modes with chmod in an init container'],
-	[
-		/no space left|disk (?:is )?full|quota exceeded/iu,
-		'There is no space left on',
-		'Expand the claim, or free space on it',
-	],
-	[
-		/corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed/iu,
-		'The damaged files are on',
-		'Repair the data, or restore it from a backup',
-	],
-	[
-		/(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iu,
-		'The lock file is stored on',
-		'Check that no other pod uses the claim, then remove the lock file',
-	],
-];
+/** Errors about stored files: a full disk, damaged data or a leftover lock. */
+const storedDataErrorPattern =
+	/no space left|disk (?:is )?full|quota exceeded|corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed|(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iu;
 
-function detectUnusableData(facts: Facts, {cause, text, claim}: ClaimFailure, search: ChangeSearch): Cause | null {
-	const [pattern, state, fix] = volumeStates.find(([error]) => error.test(text)) ?? [];
-	const changes = fix === undefined ? [] : search.listLikelyChanges(cause);
-	// Undoing a changed mount leads back to other files, and the previous version may be able to read these.
-	if (
-		fix === undefined ||
-		changes.some(({path}) => /\.volume|\.image$/u.test(path) && pattern !== fileModeErrorPattern)
-	) {
+function detectUnusableData({cause, text, pod, claim}: ClaimFailure, search: ChangeSearch): Cause | null {
+	const isFileMode = fileModeErrorPattern.test(text);
+	if (!isFileMode && !storedDataErrorPattern.test(text)) {
 		return null;
 	}
 
-	const explanation = `${state} ${formatResource(toClaim(claim))}, which a rollback does not change.`;
-	const inspect = buildKubectlCommand(
-		facts,
-		['describe', `persistentvolumeclaim/${claim}`],
-		cause.resource.namespace,
+	// Undoing a changed mount leads back to other files, and the previous version may be able to read these.
+	const changes = search.listLikelyChanges(cause);
+	if (!isFileMode && changes.some(({path}) => /\.volume|\.image$/u.test(path))) {
+		return null;
+	}
+
+	const explanation = `The files are on ${formatResource(toClaim(claim))}, which a rollback does not change.`;
+	const restoreModes = buildChartFix(
+		'Restore the file modes with chmod in an init container',
+		'Also set fsGroupChangePolicy: OnRootMismatch, or fsGroup changes the modes at every start.',
 	);
 	return explainFailure(cause, {
 		code: 'volume-data-unusable',
 		summary: `${formatResource(cause.resource)} cannot use its data on ${formatResource(toClaim(claim))}: ${quoteError(cause)}`,
 		changes,
 		survivesRollback: explanation,
-		fixes: [
-			pattern === fileModeErrorPattern
-				? buildChartFix(
-						fix,
-						'Also set fsGroupChangePolicy: OnRootMismatch, or fsGroup changes the modes at every start.',
-					)
-				: buildInspection(fix, inspect, 'Shows the claim and the pods that use it.'),
-		],
+		fixes: isFileMode && textAt(pod, 'spec.securityContext.fsGroup') !== null ? [restoreModes] : [],
 		avoid: [`Do not expect a rollback to help. ${explanation}`],
 	});
 }
@@ -166,7 +147,7 @@ export function traceToVolume(facts: Facts, cause: Cause, search: ChangeSearch):
 	const claim = findClaimInError(pod, error);
 	const failure = claim === undefined ? null : {cause, text: error.text, pod, claim};
 	return (
-		(failure && (detectSharedClaim(facts, failure) ?? detectUnusableData(facts, failure, search))) ??
+		(failure && (detectSharedClaim(facts, failure) ?? detectUnusableData(failure, search))) ??
 		detectLeftoverClaim(facts, cause, pod, search)
 	);
 }

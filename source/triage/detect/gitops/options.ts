@@ -136,7 +136,7 @@ export function offerManualSuspension(facts: Facts, next: Option): Option | null
 
 export const buildControllerCheck = (facts: Facts): Option =>
 	buildInspection(
-		'Make sure that helm-controller is running',
+		'Show whether helm-controller is running',
 		buildKubectlCommand(facts, ['get', 'pods', '--all-namespaces', '--selector=app=helm-controller'], null),
 		'A restarted helm-controller clears its own lock and continues with the current spec.',
 	);

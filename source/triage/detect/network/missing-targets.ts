@@ -116,7 +116,9 @@ function reportMissingTarget(
 			? [buildReapplyFix(facts)]
 			: [
 					suggestReplacement(facts, resource, target),
-					buildChartFix(`Correct the ${target.kind} name in ${formatResource(resource)}`),
+					buildChartFix(
+						`Create ${formatResource(target)}, or correct the name in ${formatResource(resource)}`,
+					),
 				],
 		prefersFix: isDeclared,
 		explains: 'spec' in getPodTemplate(resource.live) ? [] : [resource],

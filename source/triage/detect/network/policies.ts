@@ -4,7 +4,7 @@ import {getContainers, getPodTemplate, listAt, objectAt, textAt} from '../../../
 import {findConditionWithStatus, getSpec} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
-import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {
 	findStored,
@@ -112,7 +112,7 @@ function detectAutoscalerProblem(facts: Facts, autoscaler: ReleaseResource): Cau
 				summary: `${formatResource(autoscaler)} cannot read its metrics (${condition.reason})`,
 				fixes: [
 					buildInspection(
-						'Install or repair metrics-server or the metrics adapter',
+						'Show which metrics APIs are available',
 						buildKubectlCommand(facts, ['get', 'apiservices'], null),
 						'The metrics.k8s.io APIService that the autoscaler uses must be listed and available.',
 					),

@@ -4,7 +4,7 @@ import {getAnnotations, getName, hasLoadBalancerAddress, listAt, textAt} from '.
 import {getConditions, hasStatus, parseConditions} from '../../../kubernetes/object-fields.ts';
 import {getApiGroup, type ObjectName} from '../../../kubernetes/resource-name.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
-import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {
 	isPastGracePeriod,
@@ -16,7 +16,6 @@ import {
 import type {Facts, Option} from '../../types.ts';
 import {
 	buildChartFix,
-	buildDescribeCommand,
 	buildInspection,
 	buildPatchFix,
 	createCause,
@@ -59,7 +58,7 @@ export function describeBackendImpact(facts: Facts, route: ReleaseResource, back
 		: {level: isOnlyBackend ? 'outage' : 'degraded', summary: 'Requests routed to that backend fail.'};
 }
 
-export function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Reference): Option {
+export function suggestReplacement(facts: Facts, route: ReleaseResource, reference: Reference): Option | null {
 	const {kind, namespace} = reference;
 	const services = listReleaseResources(facts, 'Service').filter(
 		service =>
@@ -79,15 +78,11 @@ export function suggestReplacement(facts: Facts, route: ReleaseResource, referen
 
 	return kind === 'Secret' && Object.keys(getAnnotations(route.live)).some(key => key.startsWith('cert-manager.io/'))
 		? buildInspection(
-				'Find out why cert-manager has not issued the certificate',
+				`Show the state of Certificate/${reference.name}`,
 				buildKubectlCommand(facts, ['describe', `certificate.cert-manager.io/${reference.name}`], namespace),
-				'Shows the state of the certificate request.',
+				'An annotation asks cert-manager to issue it.',
 			)
-		: buildInspection(
-				`Create ${formatResource(reference)}, or refer to an existing ${kind}`,
-				buildKubectlCommand(facts, ['get', kind.toLowerCase()], namespace),
-				'Lists the names that you can use.',
-			);
+		: null;
 }
 
 function reportMissingPort(facts: Facts, route: ReleaseResource, {to: backend, targets: [service]}: Edge): Cause {
@@ -258,15 +253,6 @@ function detectControllerRejection(facts: Facts, route: ReleaseResource): Cause 
 					event === undefined ? observe(route, `${problem.reason}: ${problem.message}`) : quoteEvent(event),
 				],
 				suspects: [suspect(route, /^(?:spec|metadata\.annotations)/u)],
-				fixes: [
-					buildInspection(
-						problem.reason === 'RefNotPermitted'
-							? 'Create a ReferenceGrant in the namespace of the target'
-							: `Resolve ${problem.reason} on ${formatResource(route)}`,
-						buildDescribeCommand(facts, route),
-						'Shows everything that the controller reports.',
-					),
-				],
 				explains: [route],
 			});
 }

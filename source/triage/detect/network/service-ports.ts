@@ -15,7 +15,7 @@ import {getAnnotations, getContainers, getPodTemplate, listAt, textAt} from '../
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, listLive, listReleaseResources} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {
 	buildChartFix,
 	buildPatchFix,

@@ -182,13 +182,13 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 					['spec', 'selector'],
 					corrected,
 				]),
-			elected.length > 0 &&
-				buildInspection(
-					'Check the operator or leader election that labels the pods',
-					buildKubectlCommand(facts, ['get', 'pods', '--show-labels'], namespace),
-					'The selector uses a label that is not in the pod template and may be set at run time.',
-				),
-			buildChartFix(`Make the selector of ${formatResource(service)} match the pod labels`),
+			elected.length > 0
+				? buildInspection(
+						'Show the labels of the pods',
+						buildKubectlCommand(facts, ['get', 'pods', '--show-labels'], namespace),
+						'The selector uses a label that is not in the pod template and may be set at run time.',
+					)
+				: buildChartFix(`Make the selector of ${formatResource(service)} match the pod labels`),
 		],
 	});
 }

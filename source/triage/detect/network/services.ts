@@ -5,17 +5,7 @@ import type {Detector} from '../../causes/types.ts';
 import {hasLoadBalancerAddress, isTerminating, textAt} from '../../../kubernetes/fields.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {isPastGracePeriod, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
-import {offerValueEdit} from '../../options/upgrade-options.ts';
-import {
-	buildChartFix,
-	buildDescribeCommand,
-	buildInspection,
-	createCause,
-	formatResource,
-	observe,
-	quoteEvent,
-	suspect,
-} from '../../causes/cause.ts';
+import {createCause, formatResource, observe, quoteEvent, suspect} from '../../causes/cause.ts';
 import {detectNetworkPolicyBlock, detectWrongTargetPort} from './service-ports.ts';
 import {detectEmptySelector, detectOverbroadSelector} from './service-selectors.ts';
 import {listServingWorkloads} from './service.ts';
@@ -84,17 +74,6 @@ export const detectPendingLoadBalancers: Detector = facts =>
 					: quoteEvent(event),
 			],
 			suspects: [suspect(service, /^(?:spec\.(?:type|loadBalancer|ports)|metadata\.annotations)/u)],
-			fixes: [
-				buildInspection(
-					event === undefined
-						? 'Check for a load balancer controller'
-						: `Resolve ${event.reason} with the load balancer provider`,
-					buildDescribeCommand(facts, service),
-					'Shows what the controller reports. It retries by itself, so no upgrade is needed.',
-				),
-				offerValueEdit(facts, service.name, {key: /type$/iu, from: 'LoadBalancer', to: 'ClusterIP'}) ??
-					buildChartFix('Use a ClusterIP or NodePort Service'),
-			],
 			explains: [service],
 		});
 	});

@@ -158,8 +158,7 @@ export const detectFailedRevision: Detector = facts => {
 	const unchecked = noteIfNotLive(facts, `whether revision ${last.revision} is applied and ready`);
 	const advise = (effect: string) => ({
 		fixes: [offerRetry(facts, effect), offerRollbackOfFailure(facts)],
-		rollbackWarning:
-			'Do not roll back just because the status is failed: the new revision often becomes ready after a timeout.',
+		rollbackWarning: 'A failed status alone is no reason to roll back: the revision may still become ready.',
 		avoid: [implicitTargetWarning],
 	});
 	if (isWaitTimeout(last)) {

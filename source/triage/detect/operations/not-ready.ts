@@ -64,15 +64,7 @@ export const detectNotReady: Detector = facts => {
 			createRecordEvidence(last, 'deployed according to Helm'),
 			...buildMatchEvidence(facts),
 		],
-		fixes: [
-			buildUpgradeOption(
-				`Fix the problem that ${formatResource(worst)} reports. If it is in the chart or values, upgrade with the fix.`,
-			),
-			offerLastGoodRevision(facts, `This helps only if revision ${last.revision} caused the problem.`),
-		],
-		recommended: isStuck ? 'upgrade' : null,
-		rollbackWarning:
-			'Do not roll back until you know the cause: a rollback cannot fix a problem outside the release.',
+		fixes: [offerLastGoodRevision(facts, `This helps only if revision ${last.revision} caused the problem.`)],
 		avoid: [],
 	});
 };

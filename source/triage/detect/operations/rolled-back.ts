@@ -1,17 +1,15 @@
 import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
-import type {Revision} from '../../../release/history/types.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
-import type {Cause, Detector} from '../../causes/types.ts';
+import type {Detector} from '../../causes/types.ts';
 import {createRecordEvidence} from '../../causes/evidence.ts';
 import {isAbout} from '../../facts/events.ts';
-import {buildTriageCommand} from '../../options/options.ts';
 import {getAllContainers, getPodTemplate, textAt} from '../../../kubernetes/fields.ts';
 import {listManifestResources, listStored} from '../../resources/lookup.ts';
 import {findUndoneUpgrade, maxRollbackDelayMs} from '../../revisions.ts';
-import type {Evidence, Facts, Option} from '../../types.ts';
-import {buildInspection, createCause, formatResource, observe, quoteEvent} from '../../causes/cause.ts';
+import type {Evidence, Facts} from '../../types.ts';
+import {createCause, formatResource, observe, quoteEvent} from '../../causes/cause.ts';
 import {offerRecreation} from './recreate.ts';
 
 /** Most specific first. Probes and scheduling also fail briefly during healthy rollouts. */
@@ -37,12 +35,6 @@ function describeNewImages(facts: Facts, attempted: readonly ManifestObject[]): 
 			.filter(image => !current.has(image))
 			.map(image => observe(resource, `the failed revision introduced image ${image}`)),
 	);
-}
-
-/** The review stays the recommendation, because the release works. Under Flux, another finding has this option. */
-function addRecreation(facts: Facts, failed: Revision, review: Option): Pick<Cause, 'fixes' | 'recommended'> {
-	const recreation = facts.gitops?.flux ? null : offerRecreation(facts, failed);
-	return recreation === null ? {fixes: [review]} : {fixes: [review, recreation], recommended: review.id};
 }
 
 /** Recovers the reason for an upgrade that `--atomic` or `--rollback-on-failure` has undone. */
@@ -103,15 +95,9 @@ export const detectRolledBackUpgrade: Detector = facts => {
 				createRecordEvidence(failed, error),
 				...describeNewImages(facts, attempted).slice(0, 3),
 			],
-			...addRecreation(
-				facts,
-				failed,
-				buildInspection(
-					`Review what revision ${failed.revision} changed`,
-					buildTriageCommand(facts, {action: 'diff', from: last.revision!, to: failed.revision!}),
-					'Fix the failing change before you upgrade again.',
-				),
-			),
+			// The release works. Under Flux, another finding has this option.
+			fixes: [!facts.gitops?.flux && offerRecreation(facts, failed)],
+			recommended: null,
 			avoid: [
 				`Do not run helm rollback without a revision: it would return to failed revision ${failed.revision}.`,
 			],

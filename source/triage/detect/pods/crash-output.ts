@@ -18,47 +18,20 @@ const kubeletPrefixPattern =
 	/^.*(?:desc = |for volume "[^"]+" : |container init: |probe \w+:|denied (?:the )?request:)/u;
 const rbacPattern = /system:serviceaccount:[\w-]+:([\w.-]+)\W+cannot (\w+) resource \W+([\w./-]+)/u;
 
-/** Errors that read alike in most applications. The first match gives the fix. */
-const commonErrors: ReadonlyArray<readonly [pattern: RegExp, fix: string]> = [
-	[/exec format error/iu, "Use an image for the node's architecture, or set a kubernetes.io/arch nodeSelector"],
-	[
-		/read-only file ?system|no usable temp/iu,
-		'Mount a writable volume, such as an emptyDir, at the path in the error',
-	],
-	[/(?:bind|listen)\b.*permission denied/iu, 'Listen on a port above 1023, or add the NET_BIND_SERVICE capability'],
-	[
-		/permission denied(?! (?:for|to) )|\bEACCES\b|not writ[ae]+ble|AccessDeniedException: \//iu,
-		"Give the container's user access to the path: set fsGroup or runAsUser, or mount a writable volume",
-	],
-	[/operation not permitted/iu, 'Allow the operation in the securityContext, or disable the step that needs it'],
-	[/no space left/iu, 'Expand the volume, or free space on it'],
-	[/address already in use|EADDRINUSE/iu, 'Use a port that is free in the pod, or on the node with hostNetwork'],
-	[/address family not supported/iu, "Listen on an address of the cluster's IP family"],
-	[
-		/(?:invalid|pars|NumberFormat|integer).*tcp:\/\/\d|tcp:\/\/\d.*(?:invalid|not a valid)/iu,
-		"Set enableServiceLinks: false, because a Service's _PORT variable overrides a setting",
-	],
-	[
-		/authentication failed|access denied for|WRONGPASS|\bNOAUTH\b/iu,
-		'Set the credentials that the server expects; a database keeps those from its first start',
-	],
-	[/x509:|certificate verify failed|PKIX path/iu, "Trust the server's CA, or reissue its certificate"],
-	[nameResolutionErrorPattern, 'Correct the host name in the values, or create its Service'],
-	[/no matches for kind/iu, 'Install the CRD, or use a version of the application that supports this cluster'],
-	[/files are incompatible/iu, 'Run the version that wrote the data, and migrate the data before upgrading'],
-	[
-		/(?:pars|load|validat)\w* config|invalid config|(?:unknown|unrecognized) (?:long )?(?:flag|option|field|argument|setting|directive)|flag provided but/iu,
-		'Correct the rejected setting in the values or chart, then upgrade',
-	],
-	[
-		/is required|must (?:be )?(?:set|provide|specif)|is (?:not set|missing)|missing required/iu,
-		'Provide the missing setting in the values, then upgrade',
-	],
-	[connectionErrorPattern, 'Correct the address in the values, or restore the server behind it'],
+/** Errors that read alike in most applications, and that are rarely harmless. */
+const seriousErrorPatterns = [
+	/exec format error|read-only file ?system|no usable temp|no space left|operation not permitted/iu,
+	/permission denied(?! (?:for|to) )|\bEACCES\b|not writ[ae]+ble|AccessDeniedException: \//iu,
+	/address already in use|EADDRINUSE|address family not supported/iu,
+	/(?:invalid|pars|NumberFormat|integer).*tcp:\/\/\d|tcp:\/\/\d.*(?:invalid|not a valid)/iu,
+	/authentication failed|access denied for|WRONGPASS|\bNOAUTH\b|x509:|certificate verify failed|PKIX path/iu,
+	/no matches for kind|files are incompatible|(?:pars|load|validat)\w* config|invalid config/iu,
+	/(?:unknown|unrecognized) (?:long )?(?:flag|option|field|argument|setting|directive)|flag provided but/iu,
+	/is required|must (?:be )?(?:set|provide|specif)|is (?:not set|missing)|missing required/iu,
+	rbacPattern,
+	nameResolutionErrorPattern,
+	connectionErrorPattern,
 ];
-
-export const findCommonFix = (line: string): string | undefined =>
-	commonErrors.find(([pattern]) => pattern.test(line))?.[1];
 
 /** Such a failure often only follows from that of another workload. */
 export const isConnectionError = (message: string): boolean => connectionErrorPattern.test(message);
@@ -111,15 +84,11 @@ type Explanation = {
 	readonly entries: readonly LogEntry[];
 };
 
-function addError(failure: PodFailure, separator: string, {message}: LogEntry, fix: string): PodFailure {
+function addError(failure: PodFailure, separator: string, {message}: LogEntry): PodFailure {
 	const [, account, verb, resource] = rbacPattern.exec(message) ?? [];
 	return account === undefined
-		? {...failure, message: `${failure.message}${separator} ${shortenError(message)}`, fix, quote: toQuote(message)}
-		: {
-				...failure,
-				message: `${failure.message}: RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`,
-				fix: `Grant ServiceAccount/${account} permission to ${verb} ${resource}`,
-			};
+		? {...failure, message: `${failure.message}${separator} ${shortenError(message)}`, quote: toQuote(message)}
+		: {...failure, message: `${failure.message}: RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`};
 }
 
 /** A running application also logs harmless errors, so only fatal, repeated or well-known ones count. */
@@ -132,7 +101,7 @@ function findOngoingError(log: readonly LogEntry[]): LogEntry | null {
 		return null;
 	}
 
-	const isKnown = rbacPattern.test(cause.message) || findCommonFix(cause.message) !== undefined;
+	const isKnown = seriousErrorPatterns.some(pattern => pattern.test(cause.message));
 	return isKnown || cause.level === 'fatal' || errors.length >= 3 ? cause : null;
 }
 
@@ -150,9 +119,8 @@ export function explainFailure(
 		const exit = exits.find(item => item.isError) ?? exits[0];
 		if (exit !== undefined) {
 			const {entry, related} = exit;
-			const fix = findCommonFix(entry.message) ?? failure.fix;
 			return {
-				failure: addError(failure, exit.isError ? ':' : ' after logging:', entry, fix),
+				failure: addError(failure, exit.isError ? ':' : ' after logging:', entry),
 				entries: [entry, ...(exit.isError ? related : log.slice(0, Math.max(0, log.indexOf(entry))).slice(-1))],
 			};
 		}
@@ -161,10 +129,7 @@ export function explainFailure(
 	const error = failure.isApplicationError === true && failure.code !== 'oom-killed' ? findOngoingError(log) : null;
 	const quoted = error ?? (failure.code === 'init-waiting' ? log.at(-1) : undefined);
 	if (quoted !== undefined) {
-		// The error may be unrelated, so the original fix still applies.
-		const commonFix = findCommonFix(quoted.message);
-		const fix = commonFix === undefined ? failure.fix : `${commonFix}. Otherwise: ${failure.fix}`;
-		return {failure: addError(failure, ' and logs:', quoted, fix), entries: [quoted]};
+		return {failure: addError(failure, ' and logs:', quoted), entries: [quoted]};
 	}
 
 	const detail = shortenError(facts.redactor.text(failure.detail ?? '').replace(kubeletPrefixPattern, ''));

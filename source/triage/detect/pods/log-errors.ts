@@ -14,16 +14,16 @@ import {isPodReady} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {buildKubectlCommand} from '../../options/options.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Facts, Workload} from '../../types.ts';
-import {buildInspection, createCause, formatResource} from '../../causes/cause.ts';
+import {createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
-import {findCommonFix, joinEntries, quoteEntries, shortenError, toQuote} from './crash-output.ts';
+import {joinEntries, quoteEntries, shortenError, toQuote} from './crash-output.ts';
 import {findSymptomOf} from '../../evidence/symptoms.ts';
 import {endedBeforeLatestRevision, getLogEntries, getStartTime, hasErrors} from '../../evidence/log-entries.ts';
+import {offerFsGroup} from './fixes.ts';
 
 const longStandingMs = 24 * 60 * 60_000;
 
@@ -148,7 +148,7 @@ const hasBrokenDependency = (facts: Facts, client: Cause): boolean =>
 	);
 
 function reportSample(facts: Facts, workload: Workload, sample: Sample, isDependencyBroken: boolean): Cause {
-	const {pod, container, namespace} = sample.log.source;
+	const {pod, container} = sample.log.source;
 	const {errors, cause, isSustained} = sample.trend;
 	const {symptom, impact} = describeSample(sample, isDependencyBroken);
 	const entries = [...(cause === null ? [] : [cause]), ...errors];
@@ -164,11 +164,8 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 		sample.earlierSince === null &&
 		times.length > 0 &&
 		log.indexOf(errors[0]!) > (3 * sample.trend.total) / errors.length;
-	const inspection = buildInspection(
-		findCommonFix(cause?.message ?? '') ?? `Fix the error in the log of container ${container}`,
-		buildKubectlCommand(facts, ['logs', pod, `--container=${container}`, '--tail=100'], namespace),
-		'Shows the errors in context.',
-	);
+	const text = joinEntries(groupByTemplate(entries).map(group => group[0]!));
+	const error = {text, pod, container, isApplication: true};
 	return createCause({
 		code: isSustained ? 'log-errors' : 'occasional-log-errors',
 		rule: 'log-errors',
@@ -184,16 +181,12 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 				kind: 'status',
 			},
 		],
-		fixes: [inspection],
+
 		...(impact.level === 'info'
 			? {recommended: null, avoid: []}
 			: {
-					error: {
-						text: joinEntries(groupByTemplate(entries).map(group => group[0]!)),
-						pod,
-						container,
-						isApplication: true,
-					},
+					error,
+					fixes: [offerFsGroup(facts, workload, error)],
 					since: isOnsetKnown
 						? (findSymptomOf(facts, workload)?.onset?.time ?? Math.min(...times))
 						: sample.earlierSince,

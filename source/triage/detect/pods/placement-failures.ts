@@ -32,7 +32,7 @@ export function classifyMissingReference(reason: string | null, text: string): P
 			code: 'missing-key',
 			reason,
 			message: `needs key ${key}, which is missing from ${owner}/${ownerName} (${reason})`,
-			fix: `Add key ${key} to ${owner}/${ownerName}, or correct the reference`,
+			fix: {title: `Add key ${key} to ${owner}/${ownerName}, or correct the reference`, edits: []},
 			dependency: {kind: owner, name: ownerName},
 			groupKey: `${owner}/${ownerName} ${key}`,
 		};
@@ -46,7 +46,6 @@ export function classifyMissingReference(reason: string | null, text: string): P
 				code: `missing-${kind.toLowerCase()}`,
 				reason,
 				message: `needs ${kind}/${name}, which does not exist (${reason})`,
-				fix: `Create ${kind}/${name}, or correct the reference`,
 				dependency: {kind, name},
 				groupKey: `${kind}/${name}`,
 			};
@@ -65,22 +64,10 @@ const allFields = {podFields: ['']};
 /** Classifies the message of a `FailedCreate` event or a `ReplicaFailure` condition. */
 export function classifyCreationFailure(text: string): PodFailure {
 	const reason = 'FailedCreate';
-	const reject = (code: string, why: string, fix: string): PodFailure => ({
-		code,
-		reason,
-		message: `cannot create pods: ${why}`,
-		fix,
-	});
+	const reject = (code: string, why: string): PodFailure => ({code, reason, message: `cannot create pods: ${why}`});
 	const level = capture(/violates PodSecurity "([^":]+)/u, text);
 	if (level !== null) {
-		return {
-			...reject(
-				'pod-security',
-				`they violate the PodSecurity ${level} level`,
-				`Make the pods meet the ${level} level, or change the namespace's pod-security.kubernetes.io/enforce label`,
-			),
-			...securityFields,
-		};
+		return {...reject('pod-security', `they violate the PodSecurity ${level} level`), ...securityFields};
 	}
 
 	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.-]+)/u.exec(text) ?? [];
@@ -88,16 +75,8 @@ export function classifyCreationFailure(text: string): PodFailure {
 		const limits = capture(/limited: (\S+)/u, text);
 		return {
 			...(outcome === 'exceeded'
-				? reject(
-						'quota-exceeded',
-						`ResourceQuota/${quota} is exceeded${limits === null ? '' : ` (${limits})`}`,
-						`Raise ResourceQuota/${quota}, or lower the replicas or resources`,
-					)
-				: reject(
-						'quota-exceeded',
-						`ResourceQuota/${quota} requires resource requests or limits`,
-						`Set the resources that ResourceQuota/${quota} requires on every container`,
-					)),
+				? reject('quota-exceeded', `ResourceQuota/${quota} is exceeded${limits === null ? '' : ` (${limits})`}`)
+				: reject('quota-exceeded', `ResourceQuota/${quota} requires resource requests or limits`)),
 			containerFields: ['resources'],
 			podFields: ['replicas'],
 			dependency: {kind: 'ResourceQuota', name: quota},
@@ -105,26 +84,12 @@ export function classifyCreationFailure(text: string): PodFailure {
 	}
 
 	if (/(?:usage|ratio) per (?:Container|Pod)/u.test(text)) {
-		return {
-			...reject(
-				'limit-range',
-				'their resources violate a LimitRange',
-				"Set resources within the namespace's LimitRange",
-			),
-			containerFields: ['resources'],
-		};
+		return {...reject('limit-range', 'their resources violate a LimitRange'), containerFields: ['resources']};
 	}
 
 	const webhook = capture(/failed calling webhook "([^"]+)"/u, text);
 	if (webhook !== null) {
-		return {
-			...reject(
-				'webhook-unavailable',
-				`admission webhook ${webhook} is unavailable`,
-				`Restore the Service behind webhook ${webhook}`,
-			),
-			inspect: ['get', 'validatingwebhookconfigurations,mutatingwebhookconfigurations'],
-		};
+		return reject('webhook-unavailable', `admission webhook ${webhook} is unavailable`);
 	}
 
 	const policy = capture(
@@ -133,18 +98,10 @@ export function classifyCreationFailure(text: string): PodFailure {
 	);
 	return policy === null
 		? (classifyMissingReference(reason, text) ?? {
-				...reject(
-					'pod-rejected',
-					text.replace(/^.*? is (?:forbidden|invalid): /u, ''),
-					'Correct the pod template',
-				),
+				...reject('pod-rejected', text.replace(/^.*? is (?:forbidden|invalid): /u, '')),
 				...allFields,
 			})
-		: {
-				...reject('admission-denied', `denied by ${policy}`, `Make the pods comply with ${policy}`),
-				...allFields,
-				detail: text,
-			};
+		: {...reject('admission-denied', `denied by ${policy}`), ...allFields, detail: text};
 }
 
 function describeNodeSelection(pod: ApiObject): string {
@@ -184,7 +141,7 @@ const describeField =
 
 /** Scheduler filters in reverse order of execution: the last one to reject a node is the most specific. */
 const schedulerReasons: ReadonlyArray<
-	Pick<PodFailure, 'fix' | 'podFields' | 'containerFields'> & {
+	Pick<PodFailure, 'podFields' | 'containerFields'> & {
 		readonly pattern: RegExp;
 		readonly label?: string;
 		readonly appliesToAllNodes?: boolean;
@@ -196,14 +153,12 @@ const schedulerReasons: ReadonlyArray<
 		pattern: /anti-affinity rules/u,
 		label: 'no node satisfies pod anti-affinity',
 		appliesToAllNodes: true,
-		fix: 'Relax the anti-affinity, allow maxUnavailable: 1, or add a node',
 		podFields: ['affinity', 'replicas', 'strategy'],
 	},
 	{
 		pattern: /pod affinity rules/u,
 		label: 'no node satisfies pod affinity',
 		appliesToAllNodes: true,
-		fix: 'Start the pods that it must run beside, or relax the affinity',
 		podFields: ['affinity'],
 	},
 	{
@@ -211,38 +166,28 @@ const schedulerReasons: ReadonlyArray<
 		label: 'no node satisfies its topology spread constraints',
 		appliesToAllNodes: true,
 		describe: describeField('topologySpreadConstraints', 'topologyKey'),
-		fix: 'Relax topologySpreadConstraints, or add nodes with the topology label',
 		podFields: ['topologySpreadConstraints', 'replicas'],
 	},
 	{
 		pattern: /unbound (?:immediate )?PersistentVolumeClaim|available persistent volumes|enough free storage/u,
 		label: 'a PersistentVolumeClaim is unbound',
 		describe: describeField('volumes', 'persistentVolumeClaim.claimName'),
-		fix: 'Provide a volume or StorageClass for the PersistentVolumeClaim',
 		podFields: ['volumes'],
 	},
 	{
 		pattern: /volume node affinity|PersistentVolume's node affinity|no available volume zone/u,
 		label: 'volume node affinity conflict',
-		fix: "Make a node available in the volume's zone",
 		podFields: ['volumes', 'affinity', 'nodeSelector'],
 	},
-	{
-		pattern: /max volume count/u,
-		label: 'nodes exceed their max volume count',
-		fix: 'Add a node',
-		podFields: ['volumes', 'replicas'],
-	},
+	{pattern: /max volume count/u, label: 'nodes exceed their max volume count', podFields: ['volumes', 'replicas']},
 	{
 		pattern: /ReadWriteOncePod/u,
 		label: 'its ReadWriteOncePod volume is in use',
-		fix: 'Use one replica and the Recreate strategy',
 		podFields: ['volumes', 'replicas', 'strategy'],
 	},
 	{
 		pattern: /Insufficient [\w./-]*\w|Too many pods/gu,
 		describe: describeRequests,
-		fix: 'Lower the resource requests or replicas, or add node capacity',
 		containerFields: ['resources'],
 		podFields: ['replicas', 'resources'],
 	},
@@ -255,7 +200,6 @@ const schedulerReasons: ReadonlyArray<
 				.flatMap(port => textAt(port, 'hostPort') ?? [])
 				.map(port => `hostPort ${port}`)
 				.join(', '),
-		fix: 'Change the hostPort, or stop the pod that uses it',
 		containerFields: ['ports'],
 		podFields: ['hostNetwork', 'replicas', 'strategy'],
 	},
@@ -264,38 +208,26 @@ const schedulerReasons: ReadonlyArray<
 		label: 'no node matches its node selector or affinity',
 		appliesToAllNodes: true,
 		describe: describeNodeSelection,
-		fix: 'Correct the nodeSelector or affinity, or label a node to match',
 		podFields: ['nodeSelector', 'affinity', 'tolerations'],
 	},
-	{
-		pattern: /(?:untolerated )?taint \{node\.kubernetes\.io\/(?:unreachable|not-ready|\w+-pressure)[^}]*\}/gu,
-		fix: 'Restore the nodes: Kubernetes taints those that are not ready or under pressure',
-	},
+	{pattern: /(?:untolerated )?taint \{node\.kubernetes\.io\/(?:unreachable|not-ready|\w+-pressure)[^}]*\}/gu},
 	{
 		// Newer schedulers do not name the taint.
 		pattern: /untolerated taint\(s\)/gu,
-		fix: "Check the nodes' taints. Restore nodes that are not ready, and tolerate only a taint that is meant for the pod",
 		podFields: ['tolerations', 'nodeSelector', 'affinity'],
 	},
 	{
 		pattern:
 			/(?:untolerated )?taint(?!\(s\)| \{node\.kubernetes\.io\/(?:unreachable|not-ready|\w+-pressure))(?: \{[^}]*\})?/gu,
-		fix: 'Add a toleration, or remove the taint',
 		podFields: ['tolerations', 'nodeSelector', 'affinity'],
 	},
-	{pattern: /were unschedulable/u, label: 'the nodes are cordoned', fix: 'Uncordon or add a node'},
+	{pattern: /were unschedulable/u, label: 'the nodes are cordoned'},
 ];
 
 export function describeSchedulingFailure({code, reason, detail}: PodProblem, pod: ApiObject): PodFailure {
 	if (detail === undefined) {
 		const scheduler = textAt(pod, 'spec.schedulerName') ?? 'default-scheduler';
-		return {
-			code,
-			reason,
-			message: `is waiting for scheduler ${scheduler}`,
-			fix: `Check that scheduler ${scheduler} is running`,
-			podFields: ['schedulerName'],
-		};
+		return {code, reason, message: `is waiting for scheduler ${scheduler}`, podFields: ['schedulerName']};
 	}
 
 	const text = detail.split(/\.? preemption:/u)[0]!;
@@ -314,7 +246,6 @@ export function describeSchedulingFailure({code, reason, detail}: PodProblem, po
 			code,
 			reason,
 			message: `cannot be scheduled: ${main === undefined ? text : labels.join('; ')}`,
-			fix: main?.fix ?? 'Make a suitable node available',
 			containerFields: matches.flatMap(({containerFields = []}) => containerFields),
 			podFields: matches.flatMap(({podFields = []}) => podFields),
 		}

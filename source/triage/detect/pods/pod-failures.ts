@@ -1,9 +1,9 @@
-/** Describes each problem that the pod classifier reports, with its fix and the fields that can cause it. */
+/** Describes each problem that the pod classifier reports, with the fields that can cause it. */
 import {listEdges} from '../../../graph/graph.ts';
 import type {LogEntry} from '../../../health/logs/entries.ts';
 import type {EvaluatedPod} from '../../../health/pods.ts';
 import type {ContainerContext, PodProblem} from '../../../health/types.ts';
-import {getAnnotations, getContainerStatuses, getName, listAt, textAt} from '../../../kubernetes/fields.ts';
+import {getAnnotations, getContainerStatuses, listAt, textAt} from '../../../kubernetes/fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import type {PodFailure} from '../../causes/types.ts';
 import {capture, classifyMissingReference, describeSchedulingFailure} from './placement-failures.ts';
@@ -20,34 +20,21 @@ type FailureContext = PodProblem & {
 	readonly log: readonly LogEntry[];
 };
 
-const pullErrors: ReadonlyArray<readonly [pattern: RegExp, label: string, fix: string]> = [
-	[/toomanyrequests|too many requests|rate limit/iu, 'rate limited', 'Authenticate to the registry or use a mirror'],
-	[
-		/no match for platform|no matching manifest/iu,
-		"not built for the node's platform",
-		"Use an image for the node's architecture",
-	],
-	[
-		/unauthorized|denied|forbidden|authoriz|no basic auth/iu,
-		'access denied',
-		'Check the image name and the credentials in imagePullSecrets',
-	],
-	[/x509|HTTP response to HTTPS/u, 'TLS error', "Make the nodes trust the registry's certificate"],
-	[
-		/no such host|i\/o timeout|connection refused|dial tcp/u,
-		'registry unreachable',
-		"Check the registry name and the nodes' access to it",
-	],
-	[/not ?found|manifest unknown/iu, 'not found', 'Push the image, or set one that exists'],
+const pullErrors: ReadonlyArray<readonly [pattern: RegExp, label: string]> = [
+	[/toomanyrequests|too many requests|rate limit/iu, 'rate limited'],
+	[/no match for platform|no matching manifest/iu, "not built for the node's platform"],
+	[/unauthorized|denied|forbidden|authoriz|no basic auth/iu, 'access denied'],
+	[/x509|HTTP response to HTTPS/u, 'TLS error'],
+	[/no such host|i\/o timeout|connection refused|dial tcp/u, 'registry unreachable'],
+	[/not ?found|manifest unknown/iu, 'not found'],
 ];
 
-function describeImagePull({container: {spec, events}, reason, detail}: FailureContext): Description {
+function describeImagePull({container: {name, spec, events}, reason, detail}: FailureContext): Description {
 	const image = textAt(spec, 'image') ?? '';
 	const details = [detail, ...events.filter(event => event.reason === 'Failed').map(({message}) => message)]
 		.join('\n')
 		.replaceAll(image, '');
-	const [, label, fix = 'Correct the image name, tag or pull credentials'] =
-		pullErrors.find(([pattern]) => pattern.test(details)) ?? [];
+	const [, label] = pullErrors.find(([pattern]) => pattern.test(details)) ?? [];
 	const secret =
 		label === 'not found'
 			? null
@@ -60,13 +47,18 @@ function describeImagePull({container: {spec, events}, reason, detail}: FailureC
 		message: `cannot pull image ${image}${why === undefined ? '' : `: ${why}`} (${reason})`,
 		// The reason alternates between ErrImagePull and ImagePullBackOff.
 		groupKey: `${image} ${why}`,
-		fix: secret === null ? fix : `Create the image pull Secret ${secret}`,
 		containerFields: ['image'],
-		...((why === undefined || why === 'not found') && {
-			valueEdit: {key: /tag$/iu, field: 'image', from: image.split(':').at(-1)!, to: null},
+		...(why === 'not found' && {
+			fix: {
+				title: 'Set an image that exists',
+				edits: [{key: /tag$/iu, container: name, field: 'image', from: image.split(':').at(-1)!, to: null}],
+			},
 		}),
 		podFields: label === 'not found' ? [] : ['imagePullSecrets', 'serviceAccount'],
-		...(secret !== null && {dependency: {kind: 'Secret', name: secret}}),
+		...(secret !== null && {
+			dependency: {kind: 'Secret', name: secret},
+			fix: {title: `Create the image pull Secret ${secret}`, edits: []},
+		}),
 	};
 }
 
@@ -79,11 +71,11 @@ function describeMountFailure({pod, reason, detail = ''}: FailureContext): Descr
 	return (
 		classifyMissingReference(reason, detail) ?? {
 			...(key === null
-				? {message: `${message} (${reason})`, detail, fix: 'Correct the volume, or repair its storage'}
+				? {message: `${message} (${reason})`, detail}
 				: {
 						code: 'missing-key',
 						message: `${message}: key ${key} is missing (${reason})`,
-						fix: `Add key ${key}, or correct the volume's items`,
+						fix: {title: `Add key ${key}, or correct the volume's items`, edits: []},
 					}),
 			podFields: ['volumes'],
 			...(target && {dependency: {kind: target.kind, name: target.name}}),
@@ -95,7 +87,7 @@ function describeStartError({reason, detail = ''}: FailureContext): Description 
 	if (detail.includes('runAsNonRoot')) {
 		return {
 			message: `sets runAsNonRoot without a numeric non-root user (${reason})`,
-			fix: 'Set a numeric runAsUser, or use a non-root image',
+			fix: {title: 'Set a numeric runAsUser, or use a non-root image', edits: []},
 			containerFields: ['securityContext', 'image'],
 			podFields: ['securityContext'],
 		};
@@ -106,7 +98,6 @@ function describeStartError({reason, detail = ''}: FailureContext): Description 
 		const why = capture(/(not found|no such file|permission denied|is a directory)/u, detail);
 		return {
 			message: `cannot run command ${command}${why === null ? '' : `: ${why}`} (${reason})`,
-			fix: 'Correct the command or the image',
 			containerFields: ['command', 'args', 'image'],
 		};
 	}
@@ -115,7 +106,6 @@ function describeStartError({reason, detail = ''}: FailureContext): Description 
 		classifyMissingReference(reason, detail) ?? {
 			message: `cannot start its container (${reason})`,
 			detail,
-			fix: "Correct the container's configuration",
 			containerFields: [''],
 			podFields: ['volumes', 'securityContext'],
 		}
@@ -127,40 +117,38 @@ const wasResized = (pod: ApiObject): boolean =>
 	'vpaUpdates' in getAnnotations(pod) ||
 	listAt(pod, 'metadata.managedFields').some(({subresource}) => subresource === 'resize');
 
-function describeOomKill({pod, container: {memoryLimit: limit}}: FailureContext): Description {
+function describeOomKill({pod, container: {name, memoryLimit: limit}}: FailureContext): Description {
 	const fields = [String.raw`resources(?:\.limits(?:\.memory)?)?$`];
 	const common = {containerFields: fields, podFields: fields, isApplicationError: true};
 	if (limit === null) {
-		return {
-			...common,
-			message: 'is OOMKilled without a memory limit',
-			fix: 'Set a memory request that covers its usage',
-		};
+		return {...common, message: 'is OOMKilled without a memory limit'};
 	}
 
 	if (wasResized(pod)) {
-		return {
-			isApplicationError: true,
-			message: `is OOMKilled at a ${limit} memory limit in a resized pod`,
-			fix: "Check the VerticalPodAutoscaler or whatever resized the pod, because its limit may not be the chart's",
-		};
+		return {isApplicationError: true, message: `is OOMKilled at a ${limit} memory limit in a resized pod`};
 	}
 
 	const doubled = limit.replace(/^[\d.]+/u, amount => String(Number(amount) * 2));
 	return {
 		...common,
 		message: `is OOMKilled at its ${limit} memory limit`,
-		fix: `Raise the memory limit above ${limit}`,
-		valueEdit: {
-			key: /^(?!.*request).*memory(?:Limit)?$/iu,
-			field: 'resources.limits.memory',
-			from: limit,
-			to: doubled,
+		fix: {
+			title: `Raise the memory limit to ${doubled}`,
+			isGuess: true,
+			edits: [
+				{
+					key: /^(?!.*request).*memory(?:Limit)?$/iu,
+					container: name,
+					field: 'resources.limits.memory',
+					from: limit,
+					to: doubled,
+				},
+			],
 		},
 	};
 }
 
-function describeExit({code, container: {lastRun, title}}: FailureContext): Description {
+function describeExit({code, container: {lastRun}}: FailureContext): Description {
 	const exitCode = lastRun?.exitCode ?? null;
 	const status = exitCode === null ? '' : ` with exit code ${exitCode}`;
 	return {
@@ -168,8 +156,6 @@ function describeExit({code, container: {lastRun, title}}: FailureContext): Desc
 			code === 'container-failed'
 				? `failed${status}`
 				: `keeps ${exitCode === 0 ? 'exiting' : 'crashing'}${status} (CrashLoopBackOff)`,
-		fix:
-			exitCode === 0 ? 'Give the container a command that keeps running' : `Fix the error in the log of ${title}`,
 		isApplicationError: true,
 	};
 }
@@ -179,20 +165,15 @@ function describeEviction({node, detail = ''}: FailureContext): Description {
 	return shortage === null
 		? {
 				message: `has Evicted pods: ${detail}`,
-				fix: 'Raise the storage limit that the pods exceed',
 				...(detail.includes('EmptyDir')
 					? {podFields: ['volumes']}
 					: {containerFields: [String.raw`resources(?:\.limits(?:\.ephemeral-storage)?)?$`]}),
 			}
-		: {
-				message: `has Evicted pods: node ${node} is under pressure (${shortage})`,
-				fix: `Free resources on node ${node}, or raise the pods' requests`,
-				containerFields: ['resources'],
-			};
+		: {message: `has Evicted pods: node ${node} is under pressure (${shortage})`, containerFields: ['resources']};
 }
 
 const describeProbe = (context: FailureContext): Description =>
-	describeProbeFailure(context, context.container.spec, context.log);
+	describeProbeFailure(context, context.container, context.log);
 
 const descriptions: Readonly<Record<PodProblem['code'], (context: FailureContext) => Description>> = {
 	'image-pull': describeImagePull,
@@ -210,58 +191,32 @@ const descriptions: Readonly<Record<PodProblem['code'], (context: FailureContext
 		code: 'unschedulable',
 		message: 'is waiting for a new node from the autoscaler',
 		detail,
-		fix: 'Check the node group that is scaling up',
 	}),
-	'scheduling-gated': ({detail}) => ({
-		message: `is waiting for ${detail}`,
-		fix: 'Check the controller that removes the gate',
-		podFields: ['schedulingGates'],
-	}),
+	'scheduling-gated': ({detail}) => ({message: `is waiting for ${detail}`, podFields: ['schedulingGates']}),
 	'pod-sandbox': ({reason, detail = ''}) => ({
 		message: `cannot set up its pod sandbox or network (${reason})`,
 		detail,
-		fix: "Check the node's network plugin and free IP addresses",
 		podFields: ['runtimeClassName', 'hostNetwork', 'securityContext'],
 	}),
 	'multi-attach': () => ({
 		message: 'needs a volume that is attached to another node (Multi-Attach error)',
-		fix: 'Stop the pod that uses the volume, and use the Recreate strategy',
 		podFields: ['volumes', 'replicas', 'strategy'],
 	}),
-	'init-waiting': ({container}) => ({
-		message: 'keeps waiting',
-		fix: `Provide what ${container.title} is waiting for`,
-		isApplicationError: true,
-	}),
-	'pod-terminating': ({pod, node}) => ({
-		message: 'has a pod stuck in Terminating',
-		fix: `Check the pod's finalizers and node ${node}`,
-		inspect: ['get', `pod/${getName(pod)}`, '--output=yaml'],
-	}),
-	'pod-failed': ({reason, node, detail = ''}) => ({
+	'init-waiting': () => ({message: 'keeps waiting', isApplicationError: true}),
+	'pod-terminating': () => ({message: 'has a pod stuck in Terminating'}),
+	'pod-failed': ({reason, detail = ''}) => ({
 		message: `has failed pods (${reason})`,
 		detail,
-		fix: `Resolve ${reason} on node ${node}`,
 		containerFields: ['resources'],
 		podFields: ['activeDeadlineSeconds', 'nodeName'],
 	}),
-	'node-not-ready': ({node}) => ({
-		message: `runs on node ${node}, which is not ready`,
-		fix: `Restore or drain node ${node}`,
-		inspect: ['describe', `node/${node}`],
-	}),
-	'readiness-gate': () => ({
-		message: 'is waiting for a readiness gate',
-		fix: 'Check the controller that sets the readiness gate',
-		podFields: ['readinessGates'],
-	}),
+	'node-not-ready': ({node}) => ({message: `runs on node ${node}, which is not ready`}),
+	'readiness-gate': () => ({message: 'is waiting for a readiness gate', podFields: ['readinessGates']}),
 	'pod-not-ready': ({pod, container, log}) => ({
 		message: 'has pods that do not become ready',
-		fix: "Fix what the pod's log and readiness probe report",
 		// Probe events can be late, expired or unreadable.
 		...(getContainerStatuses(pod).length > 0 &&
-			container.startedAt !== null &&
-			suggestPort(container.spec, 'readiness', log)),
+			container.startedAt !== null && {fix: suggestPort(container, 'readiness', log)}),
 		isApplicationError: true,
 	}),
 };

@@ -14,21 +14,20 @@ import {
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {chainComparisons, formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
-import {buildKubectlCommand, buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
-import {offerRetry, offerValueEdit} from '../../options/upgrade-options.ts';
-import type {Evidence, Facts, Option, Workload} from '../../types.ts';
-import {buildFix, buildInspection, createCause, formatResource} from '../../causes/cause.ts';
+import {buildKubectlCommand, buildWaitOption} from '../../options/options.ts';
+import type {Evidence, Facts, Workload} from '../../types.ts';
+import {buildFix, createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence, getFirstLine} from '../../causes/evidence.ts';
 import type {Cause, PodFailure, Suspect} from '../../causes/types.ts';
-import {offerMisplacedValues} from '../values/ignored-values.ts';
 import {explainFailure, isConnectionError, joinEntries, quoteEntries} from './crash-output.ts';
 import {estimateFailureStart, isCurrentHook} from '../../evidence/symptoms.ts';
 import {getLogEntries} from '../../evidence/log-entries.ts';
+import {offerFsGroup, offerPodFix} from './fixes.ts';
 import {describeImpact} from './impact.ts';
 import {diagnoseLogErrors} from './log-errors.ts';
 import {classifyCreationFailure} from './placement-failures.ts';
 import {describePodFailure} from './pod-failures.ts';
-import {evaluateWorkloadPods, getWorkloads, listLiveResources} from '../../facts/workloads.ts';
+import {evaluateWorkloadPods, getWorkloads} from '../../facts/workloads.ts';
 
 /** Rules that report that resources are not ready without saying why. */
 export const unreadySymptoms: readonly RuleId[] = [
@@ -102,46 +101,6 @@ function listSuspects(workload: Workload, {failure, pod}: Observation): readonly
 	];
 }
 
-function offerFix(facts: Facts, workload: Workload, {code, fix, dependency, valueEdit, inspect}: PodFailure): Option {
-	const inManifest = listLiveResources(facts).some(
-		({kind, name}) => kind === dependency?.kind && name === dependency.name,
-	);
-	if (workload.isHook && inManifest && dependency !== undefined && code.startsWith('missing-')) {
-		return {
-			...buildUpgradeOption(
-				`Helm applies ${formatResource(dependency)} only after its pre hooks succeed, so a retry fails the same way.`,
-			),
-			title: `Make ${formatResource(dependency)} a hook with a lower helm.sh/hook-weight`,
-		};
-	}
-
-	if (code === 'missing-serviceaccount' && dependency !== undefined && !inManifest) {
-		return {
-			id: 'fix',
-			title: `Create ${formatResource(dependency)}`,
-			risk: 'low',
-			...buildKubectlCommand(facts, ['create', 'serviceaccount', dependency.name], workload.namespace),
-			effect: 'The controller creates the pods on its next retry. The new ServiceAccount has no RBAC permissions.',
-			undo: 'Delete the ServiceAccount.',
-			revision: null,
-		};
-	}
-
-	if (inspect !== undefined) {
-		return buildInspection(
-			fix,
-			buildKubectlCommand(facts, inspect, workload.namespace),
-			'The cause is outside the chart. Kubernetes retries by itself once it is fixed.',
-		);
-	}
-
-	const edit = valueEdit === undefined ? null : offerValueEdit(facts, workload.name, valueEdit);
-	const effect = workload.isHook
-		? 'Then retry the upgrade. All hooks run again, so they must be idempotent.'
-		: 'Upgrade only if the fix is in the chart or values. Otherwise Kubernetes retries by itself.';
-	return {...(edit ?? offerRetry(facts, effect)), title: fix};
-}
-
 /** Finds a failure that no pod shows, because pods were never created or their Job deleted them. */
 function observeController(facts: Facts, workload: Workload, hasFailingPods: boolean): Observation | null {
 	const {live, health} = workload;
@@ -162,16 +121,11 @@ function observeController(facts: Facts, workload: Workload, hasFailingPods: boo
 	}
 
 	const {reason, message} = failed;
-	const fix =
-		reason === 'DeadlineExceeded'
-			? 'Raise activeDeadlineSeconds, or make the Job faster'
-			: 'Run the Job with restartPolicy: Never to keep its logs';
 	return observe(
 		{
 			code: 'job-failed',
 			reason,
 			message: `failed (${reason})`,
-			fix,
 			podFields: ['activeDeadlineSeconds'],
 			isApplicationError: true,
 		},
@@ -191,7 +145,7 @@ function observePod(facts: Facts, workload: Workload, pod: EvaluatedPod): Observ
 	const output = isLaterRun && !logged.some(entry => isError(entry)) ? [] : logged;
 	const {failure, entries} = explainFailure(
 		facts,
-		describePodFailure(pod, pod.problem!, output),
+		describePodFailure(pod, pod.problem!, logged),
 		output,
 		findContainer(pod)?.lastRun?.message,
 	);
@@ -240,6 +194,7 @@ function reportFailure(
 		entries.length > 0
 			? joinEntries([...entries, ...preceding])
 			: facts.redactor.text(problem?.detail ?? failure.detail ?? '');
+	const error = {text, pod: name, container, isApplication};
 	return createCause({
 		code,
 		rule: isHook ? 'hook-failed' : 'not-ready',
@@ -252,10 +207,10 @@ function reportFailure(
 		confidence: getConfidence(observation),
 		impact: describeImpact(facts, workload, failing),
 		evidence,
-		error: {text, pod: name, container, isApplication},
+		error,
 		survivedMs,
 		suspects: listSuspects(workload, observation),
-		fixes: [offerMisplacedValues(facts, failure) ?? offerFix(facts, workload, failure)],
+		fixes: [offerFsGroup(facts, workload, error) ?? offerPodFix(facts, workload, failure)],
 		since: Number.isFinite(since) ? since : null,
 		wasHealthy: !isBatchKind(workload.kind) && hasRolledOut(workload),
 		symptoms: listSymptoms(workload, failure),
@@ -282,7 +237,7 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 	);
 	if (
 		elapsedMs >= minUnreadyMs &&
-		(hasLastingError || (failure.reason === 'Unhealthy' && typeof failure.valueEdit?.to === 'number'))
+		(hasLastingError || (failure.reason === 'Unhealthy' && failure.fix !== undefined))
 	) {
 		return {...reportFailure(facts, workload, observation, [pod]), confidence: 'likely'};
 	}

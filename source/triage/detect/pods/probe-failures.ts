@@ -1,11 +1,14 @@
 import type {LogEntry} from '../../../health/logs/entries.ts';
-import {getProbePort, isConnectionFailure} from '../../../health/probes.ts';
-import type {PodProblem, ProbeType} from '../../../health/types.ts';
+import {isError} from '../../../health/logs/errors.ts';
+import {getProbePort, getProbeTiming, isConnectionFailure} from '../../../health/probes.ts';
+import type {ContainerContext, PodProblem, ProbeType} from '../../../health/types.ts';
 import {objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
-import type {ApiObject} from '../../../shared/json.ts';
+import {isApiObject, type ApiObject, type Mapping} from '../../../shared/json.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
+import type {ValueEdit} from '../../options/value-edits.ts';
 import {capture} from './placement-failures.ts';
-import type {PodFailure} from '../../causes/types.ts';
+import type {PodFailure, SettingFix} from '../../causes/types.ts';
 
 const listeningPattern =
 	/\b(?:listen\w*|serving|(?:running|started) (?:on|at|(?=.*\bport\b)\w+))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iu;
@@ -23,48 +26,97 @@ function describeTarget(container: ApiObject, type: ProbeType): string {
 }
 
 export function suggestPort(
-	container: ApiObject,
+	{name, spec}: ContainerContext,
 	type: ProbeType,
 	log: readonly LogEntry[],
-): Pick<PodFailure, 'fix' | 'valueEdit'> | null {
-	const probed = getProbePort(container, type);
+): SettingFix | undefined {
+	const probed = getProbePort(spec, type);
 	const logged = log.flatMap(({message}) => capture(listeningPattern, message) ?? []);
 	const actual = logged[0] ?? probed?.declaredInstead ?? null;
 	if (probed === null || probed.isProxied || actual === null || logged.includes(probed.port)) {
-		return null;
+		return undefined;
 	}
 
 	const source = logged.length > 0 ? 'application listens on' : 'container declares';
 	return {
-		fix: `Correct the ${type}Probe: it checks port ${probed.port}, but the ${source} ${actual}`,
-		valueEdit: {
-			key: /probe.*port$/iu,
-			field: `${type}Probe.${probed.handler}.port`,
-			from: probed.port,
-			to: Number(actual),
-		},
+		title: `Correct the ${type}Probe: it checks port ${probed.port}, but the ${source} ${actual}`,
+		edits: [
+			{
+				key: /probe.*port$/iu,
+				container: name,
+				field: `${type}Probe.${probed.handler}.port`,
+				from: probed.port,
+				to: Number(actual),
+			},
+		],
 	};
 }
 
-function suggestFix(field: string, error: string): string {
-	const fixes: ReadonlyArray<readonly [RegExp, string]> = [
-		[/statuscode: 40[13]/u, `Point the ${field} at a path that needs no authentication`],
-		[/statuscode: 404/u, `Point the ${field} at a path that the application serves`],
-		[/malformed HTTP/u, `Match the protocol of the ${field} to the port, which may speak TLS, gRPC or plain TCP`],
-		[/failed to connect service/u, `Correct the port of the ${field}, or allow more time with a startupProbe`],
-		[/statuscode: 400|HTTPS client/u, `Match the scheme and Host header of the ${field} to the application`],
-		[/deadline exceeded|timed out/u, `Raise timeoutSeconds of the ${field}, or give the container more CPU`],
-		[
-			/^(?:Liveness|Startup).*refused/u,
-			'Allow more time with a startupProbe, or correct the port and address that the application listens on',
-		],
-	];
-	return fixes.find(([pattern]) => pattern.test(error))?.[1] ?? `Correct the ${field}, or fix what it checks`;
+/**
+ * Whether the container logs its start until the probe may kill it. Later lines may be about the shutdown. The log is
+ * that of the current run if the node has removed the previous one.
+ */
+function wasStillStarting(
+	{spec, startedAt, lastRun}: ContainerContext,
+	type: ProbeType,
+	log: readonly LogEntry[],
+): boolean {
+	const {minBudget} = getProbeTiming(spec, type);
+	const start = (log[0]?.time ?? 0) >= (startedAt ?? Infinity) ? startedAt : lastRun?.startedAt;
+	const elapsed = log.map(({time}) => (time ?? -Infinity) - (start ?? Infinity));
+	return (
+		elapsed.some(time => time > minBudget / 3 && time < minBudget) &&
+		!log.some(entry => isError(entry) || entry.request !== null || listeningPattern.test(entry.message))
+	);
+}
+
+const killDelayMs = 3000;
+const minStartupSeconds = 300;
+const startupPeriodSeconds = 10;
+
+function suggestStartupTime({name: container, spec}: ContainerContext, type: ProbeType): SettingFix {
+	const seconds = Math.max(minStartupSeconds, Math.ceil((2 * getProbeTiming(spec, type).maxBudget) / 1000));
+	const threshold = {key: /startup.*failureThreshold$/iu, container, field: 'startupProbe.failureThreshold'};
+	const delay = {key: /liveness.*initialDelay/iu, container, field: 'livenessProbe.initialDelaySeconds'};
+	const withContent = (edit: typeof delay, to: number): ValueEdit => {
+		const from = textAt(spec, edit.field);
+		return {...edit, to, ...(from !== null && {from})};
+	};
+
+	const period = Number(textAt(spec, 'startupProbe.periodSeconds') ?? startupPeriodSeconds);
+	const raised = withContent(threshold, Math.ceil(seconds / period));
+	const handler = Object.entries(objectAt(spec, 'livenessProbe')).filter(([, value]) => isApiObject(value));
+	const siblings = {...Object.fromEntries(handler), periodSeconds: period} as Mapping;
+	return {
+		title: `Give the container ${formatShortDuration(seconds, 'sentence')} to start`,
+		note: `The ${type}Probe kills it while it is still logging. How long it needs is not known.`,
+		edits: type === 'startup' ? [raised] : [{...raised, siblings}, withContent(delay, seconds)],
+	};
+}
+
+function suggestFix(
+	container: ContainerContext,
+	type: ProbeType,
+	error: string,
+	log: readonly LogEntry[],
+): SettingFix | undefined {
+	const isWrongPort = isConnectionFailure(error) || /strconv|port .*not found/u.test(error);
+	const port = isWrongPort ? suggestPort(container, type, log) : undefined;
+	const {spec, lastRun, terminationGraceMs} = container;
+	// A probe that has passed once, or that the application rejects, does not fail for lack of time.
+	const hasNeverPassed =
+		(type === 'startup' || (type === 'liveness' && !('startupProbe' in spec))) &&
+		(lastRun?.durationMs ?? Infinity) <= getProbeTiming(spec, type).maxBudget + terminationGraceMs + killDelayMs;
+	const isSlow =
+		hasNeverPassed &&
+		!/statuscode: 4|malformed|HTTPS client/u.test(error) &&
+		wasStillStarting(container, type, log);
+	return port ?? (isSlow ? suggestStartupTime(container, type) : undefined);
 }
 
 export function describeProbeFailure(
 	{code, reason, detail = ''}: PodProblem,
-	container: ApiObject,
+	container: ContainerContext,
 	log: readonly LogEntry[],
 ): PodFailure {
 	const type = code.replace('-probe', '') as ProbeType;
@@ -72,19 +124,13 @@ export function describeProbeFailure(
 		/(statuscode: \d+|connection refused|failed to connect|malformed HTTP response|deadline exceeded|timed out)/u,
 		detail,
 	);
-	const field = `${type}Probe.httpGet.path`;
 	const outcome = result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')})`;
 	return {
 		code,
 		reason,
-		message: `fails its ${type} probe${describeTarget(container, type)}${outcome}`,
+		message: `fails its ${type} probe${describeTarget(container.spec, type)}${outcome}`,
 		...(result === null && {detail}),
-		fix: suggestFix(`${type}Probe`, detail),
-		...((isConnectionFailure(detail) || /strconv|port .*not found/u.test(detail)) &&
-			suggestPort(container, type, log)),
-		...(result === 'statuscode: 404' && {
-			valueEdit: {key: /probe.*path$/iu, field, from: textAt(container, field) ?? '/', to: null},
-		}),
+		fix: suggestFix(container, type, detail, log),
 		containerFields: [`${type}Probe`, 'startupProbe', 'ports'],
 		isApplicationError: true,
 	};

@@ -8,7 +8,6 @@ import {findMaxOrNull, formatShortDuration, parseDuration} from '../../../shared
 import {
 	buildChartFix,
 	buildFix,
-	buildInspection,
 	createCause,
 	formatResource,
 	observe,
@@ -55,12 +54,11 @@ function takesUsualTime(running: ApiObject, jobs: readonly ApiObject[], now: num
 		.some(job => now - getStart(running) <= 2 * ((timeAt(job, 'status.completionTime') ?? 0) - getStart(job)));
 }
 
-function offerFix(facts: Facts, workload: Workload, running: ApiObject | null): Option {
-	const kubectl = (...words: string[]) => buildKubectlCommand(facts, words, workload.namespace);
+function offerFix(facts: Facts, workload: Workload, running: ApiObject | null): Option | null {
 	if (running !== null) {
 		return buildFix(
 			`Delete Job/${getName(running)} if it is stuck, and set activeDeadlineSeconds`,
-			kubectl('delete', `job/${getName(running)}`),
+			buildKubectlCommand(facts, ['delete', `job/${getName(running)}`], workload.namespace),
 			'Stops its pods and deletes their logs, so read them first. The next run can then start.',
 			'The interrupted run cannot be resumed.',
 		);
@@ -68,11 +66,7 @@ function offerFix(facts: Facts, workload: Workload, running: ApiObject | null): 
 
 	return Number(textAt(workload.live, 'spec.startingDeadlineSeconds') ?? Infinity) < 10
 		? buildChartFix('Raise startingDeadlineSeconds to at least 10, or remove it')
-		: buildInspection(
-				'Find out why the controller creates no Job',
-				kubectl('describe', `cronjob/${workload.name}`),
-				'Shows the events of the CronJob.',
-			);
+		: null;
 }
 
 function findSkippedRuns(facts: Facts, workload: Workload, now: number): Cause | null {

@@ -1,31 +1,23 @@
 import {Buffer} from 'node:buffer';
 import {listClaimNames} from '../../../graph/claims.ts';
-import {readConfigData, listConfigUses, type ConfigUse} from '../../../graph/config.ts';
-import {
-	getContainers,
-	getContainerStartTime,
-	getName,
-	getPodTemplate,
-	isPodActive,
-	isPodReady,
-	textAt,
-} from '../../../kubernetes/fields.ts';
+import {readConfigData, listConfigUses} from '../../../graph/config.ts';
+import {getContainers, getName, getPodTemplate, isPodReady, textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
+import {formatUtcTime} from '../../../shared/time.ts';
+import {
+	isSettled,
+	listChangedKeys,
+	listUnreadWrites,
+	usesKey,
+	type UnreadWrite,
+} from '../../evidence/settings/unread-writes.ts';
 import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
-import {
-	findStored,
-	getLastWriteTime,
-	getPreviousRevision,
-	listReleaseResources,
-	listRevisionsLiveAt,
-	type ReleaseResource,
-} from '../../resources/lookup.ts';
-import type {Facts, Option, ResourceReference, Workload} from '../../types.ts';
+import {findStored, getPreviousRevision, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
+import type {Evidence, Facts, Option, ResourceReference, Workload} from '../../types.ts';
 import {
 	buildChartFix,
 	buildFix,
@@ -41,63 +33,10 @@ import {getWorkloads, isSameResource} from '../../facts/workloads.ts';
 import type {Cause, Detector, ChangeSearch} from '../../causes/types.ts';
 import {buildDeletePodFix} from './rollouts.ts';
 
-/** Lists the keys that Helm has changed since a revision. Manual edits are drift and do not count. */
-function listChangedKeys(facts: Facts, config: ReleaseResource, since: Revision): readonly string[] {
-	const stored = findStored(facts, config, since);
-	const [before, after, live] = [readConfigData(stored), readConfigData(config.desired), readConfigData(config.live)];
-	return stored === null
-		? []
-		: [...new Set([...before.keys(), ...after.keys()])].filter(
-				key => before.get(key) !== after.get(key) && after.get(key) === live.get(key),
-			);
-}
-
-const usesKey = ({keys}: ConfigUse, key: string): boolean => keys === null || keys.includes(key);
-
-/** A container that started under `revision`, before `keys` changed. */
-type StaleUse = {
-	readonly workload: Workload;
-	readonly pod: ApiObject;
-	readonly via: ConfigUse['via'];
-	readonly keys: readonly string[];
-	readonly started: number;
-	readonly revision: Revision;
-};
-
-const listLongRunningWorkloads = (facts: Facts): readonly Workload[] =>
-	getWorkloads(facts).filter(
-		({kind, isHook}) => !isHook && ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind),
-	);
-
-function listStaleUses(facts: Facts, config: ReleaseResource): readonly StaleUse[] {
-	const written = getLastWriteTime(config);
-	const findInPod = (workload: Workload, pod: ApiObject): readonly StaleUse[] =>
-		listConfigUses(pod, config).flatMap(use => {
-			const started = getContainerStartTime(pod, use.container);
-			if (started === null || started >= written) {
-				return [];
-			}
-
-			// Timestamps are whole seconds, so an existing pod may have started just before a revision of the same second.
-			const created = textAt(pod, 'metadata.creationTimestamp');
-			const revisions = [started, parseTimestamp(created) === started ? started : started - 1].flatMap(time =>
-				listRevisionsLiveAt(facts.history, time),
-			);
-			const [changed = [], ...others] = revisions.map(revision => listChangedKeys(facts, config, revision));
-			const keys = changed.filter(key => usesKey(use, key) && others.every(other => other.includes(key)));
-			return keys.length === 0 ? [] : [{workload, pod, via: use.via, keys, started, revision: revisions.at(-1)!}];
-		});
-	return listLongRunningWorkloads(facts)
-		.flatMap(workload =>
-			(workload.pods ?? []).filter(pod => isPodActive(pod)).flatMap(pod => findInPod(workload, pod)),
-		)
-		.toSorted((a, b) => a.started - b.started);
-}
-
-const describeStaleUse = ({pod, started, revision, workload}: StaleUse) =>
+const describeStaleUse = ({pod, started, readRevision, workload}: UnreadWrite): Evidence =>
 	observe(
 		workload,
-		`pod ${getName(pod)} has run since ${formatUtcTime(started)} and read the data of revision ${revision.revision}`,
+		`pod ${getName(pod)} has run since ${formatUtcTime(started)} and read the data of revision ${readRevision?.revision}`,
 	);
 
 const randomFunctionPattern = /\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4)\b/u;
@@ -152,11 +91,11 @@ function failsOnSecret(facts: Facts, workload: Workload, isOldValueKept: boolean
 function detectRegeneratedSecret(
 	facts: Facts,
 	secret: ReleaseResource,
-	staleUses: readonly StaleUse[],
+	staleUses: readonly UnreadWrite[],
 	search: ChangeSearch,
 ): Cause | null {
 	const last = getLastRevision(facts.history);
-	const since = staleUses[0]?.revision ?? getPreviousRevision(facts.history);
+	const since = staleUses[0]?.readRevision ?? getPreviousRevision(facts.history);
 	if (secret.kind !== 'Secret' || last === null || since === undefined || getRollbackTarget(last) !== null) {
 		return null;
 	}
@@ -183,7 +122,11 @@ function detectRegeneratedSecret(
 	const to = since.revision ?? 1;
 	// The original value may be several revisions back, so the rollback goes through preflight.
 	const rollback = {
-		...buildRollbackOption(facts, {to, risk: 'medium', warning: `This restores the earlier data of ${name}.`}),
+		...buildRollbackOption(facts, {
+			to,
+			risk: 'medium',
+			warning: `This restores the earlier data of ${name}. Pin it before the next upgrade.`,
+		}),
 		...buildTriageCommand(facts, {action: 'rollback', to}),
 	};
 	const pin = buildChartFix(
@@ -235,7 +178,7 @@ export const buildRestartFix = (facts: Facts, workloads: readonly ResourceRefere
 });
 
 /** OnDelete ignores a rollout restart, so those pods are replaced one at a time. */
-function buildReloadFix(facts: Facts, uses: readonly StaleUse[]): Option {
+function buildReloadFix(facts: Facts, uses: readonly UnreadWrite[]): Option {
 	const restartable = uses.filter(({workload}) => textAt(workload.live, 'spec.updateStrategy.type') !== 'OnDelete');
 	const workloads = [...new Set(restartable.map(({workload}) => workload))];
 	return workloads.length > 0
@@ -243,13 +186,9 @@ function buildReloadFix(facts: Facts, uses: readonly StaleUse[]): Option {
 		: buildDeletePodFix(facts, uses.at(-1)!.pod, new Set(uses.map(({pod}) => pod)).size - 1);
 }
 
-function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: readonly StaleUse[]): Cause | null {
-	// A workload with both old and new pods is already rolling out, or failing with the new data.
-	const settled = staleUses.filter(
-		({workload}) =>
-			workload.health.status === 'ready' || workload.pods?.every(pod => staleUses.some(use => use.pod === pod)),
-	);
-	const frozen = settled.filter(({via}) => via !== 'volume');
+function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: readonly UnreadWrite[]): Cause | null {
+	const settled = staleUses.filter(use => isSettled(use, staleUses));
+	const frozen = settled.filter(({isFrozen}) => isFrozen);
 	const isCertain = frozen.length > 0;
 	const uses = isCertain ? frozen : settled.filter(({pod}) => !hasReloader(pod));
 	if (uses.length === 0 || getLastRevision(facts.history)?.status !== 'deployed') {
@@ -260,6 +199,7 @@ function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: rea
 	return createCause({
 		code: 'config-not-reloaded',
 		rule: 'stale-config',
+		setting: 'stale-config',
 		resource: config,
 		confidence: isCertain ? 'certain' : 'likely',
 		summary: `Pods of ${workloads} are older than the last change to ${formatResource(config)}`,
@@ -291,7 +231,9 @@ function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: rea
 
 export const detectConfigurationChanges: Detector = (facts, search) =>
 	listReleaseResources(facts, 'Secret', 'ConfigMap').flatMap(config => {
-		const staleUses = listStaleUses(facts, config);
+		const staleUses = listUnreadWrites(facts).filter(
+			write => write.entry.source === 'revision' && isSameResource(write.config, config),
+		);
 		return (
 			detectRegeneratedSecret(facts, config, staleUses, search) ??
 			detectStaleConfig(facts, config, staleUses) ??

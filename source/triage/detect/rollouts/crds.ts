@@ -124,7 +124,7 @@ function buildApplyFix(facts: Facts, affected: readonly AffectedResource[]): Opt
 	);
 	if (removed.length > 0) {
 		return buildInspection(
-			"Review the chart's CRDs, then apply them",
+			"Show how the chart's CRDs differ from the installed ones",
 			pipeTo('diff'),
 			`Applying them removes ${formatNames(removed)}, also from existing resources. ` +
 				'If nothing needs that data, run the command again with apply instead of diff.',

@@ -2,7 +2,8 @@
 import type {ManifestObject} from '../../../manifest/objects.ts';
 import {getTargetNamespace} from '../../../release/history/identity.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
-import {getLatestRelease, offerRetry, offerValueEdit} from '../../options/upgrade-options.ts';
+import {getLatestRelease, offerRetry} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {getHelmError} from '../../resources/lookup.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';

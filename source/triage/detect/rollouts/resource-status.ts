@@ -10,7 +10,6 @@ import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {isApiObject, type ApiObject} from '../../../shared/json.ts';
 import {offerEditRevert} from '../../edits/revert-edits.ts';
-import {offerRetry} from '../../options/upgrade-options.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
 import {createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
@@ -120,12 +119,6 @@ function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
 			...health.events.slice(0, 2).map(event => createEvidence(`${event.reason}: ${event.message}`, name)),
 		],
 		suspects: [suspect(resource, /^spec/u)],
-		fixes: [
-			{
-				...offerRetry(facts, 'Upgrade only if the fix is in the chart or values.'),
-				title: `Fix the error that ${name} reports`,
-			},
-		],
 		symptoms: isReady ? [] : unreadySymptoms,
 	});
 }

@@ -13,7 +13,8 @@ import {
 } from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus, getIntegerField, getSpec} from '../../../kubernetes/object-fields.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {findValuePath, offerUpgrade, offerValueEdit} from '../../options/upgrade-options.ts';
+import {findValuePath, offerUpgrade} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {getHelmError, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts, Option, Workload} from '../../types.ts';
 import {buildChartFix, buildPatchFix, createCause, formatNames, formatResource, observe} from '../../causes/cause.ts';

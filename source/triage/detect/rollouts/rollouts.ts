@@ -18,7 +18,7 @@ import {getOrdinal, getPartition, isBelowPartition} from '../../../kubernetes/wo
 import {formatCount} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand, buildTriageCommand} from '../../options/options.ts';
-import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {
 	findStored,
 	findWorkload,
@@ -207,9 +207,8 @@ function detectHeldPods(facts: Facts, rollout: Rollout): Cause | null {
 					to: 0,
 				}),
 		],
-		avoid: isOnDelete
-			? ['Do not delete all pods at once. Follow the upgrade order of the application, usually standbys first.']
-			: [],
+		...(isOnDelete && {caution: 'Follow the upgrade order of the application, usually standbys first.'}),
+		avoid: isOnDelete ? ['Do not delete all pods at once.'] : [],
 	});
 }
 

@@ -5,7 +5,7 @@ import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {joinWithAnd, chainComparisons} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {buildKubectlCommand} from '../../options/options.ts';
-import {offerValueEdit} from '../../options/upgrade-options.ts';
+import {offerValueEdit} from '../../options/value-edits.ts';
 import {
 	findLive,
 	isPastGracePeriod,
@@ -17,9 +17,7 @@ import {
 import type {Facts, Option, Workload} from '../../types.ts';
 import {
 	buildChartFix,
-	buildDescribeCommand,
 	buildFix,
-	buildInspection,
 	buildPatchCommand,
 	createCause,
 	formatKubectlTarget,
@@ -36,15 +34,8 @@ import type {Cause, Detector} from '../../causes/types.ts';
 type Claim = LiveResource & {readonly users: readonly Workload[]};
 
 /** `problem` completes a sentence that starts with the claim's name. */
-type Diagnosis = Pick<Cause, 'code' | 'fixes'> &
-	Partial<Pick<Cause, 'impact' | 'confidence'>> & {readonly problem: string; readonly detail: string};
-
-const inspectClaim = (facts: Facts, claim: Claim, title: string): Option =>
-	buildInspection(
-		title,
-		buildDescribeCommand(facts, claim),
-		'Shows the events of the claim. Kubernetes retries by itself once the cause is fixed.',
-	);
+type Diagnosis = Pick<Cause, 'code'> &
+	Partial<Pick<Cause, 'fixes' | 'impact' | 'confidence'>> & {readonly problem: string; readonly detail: string};
 
 const findDefaultClass = (classes: readonly ApiObject[]): ApiObject | undefined =>
 	classes.find(item => getAnnotations(item)['storageclass.kubernetes.io/is-default-class'] === 'true');
@@ -103,7 +94,6 @@ function diagnoseNamedVolume(facts: Facts, claim: Claim, name: string): Diagnosi
 			code,
 			problem: `is Pending: PersistentVolume ${name} does not exist`,
 			detail: `spec.volumeName is ${name}`,
-			fixes: [inspectClaim(facts, claim, `Create PersistentVolume ${name}`)],
 		};
 	}
 
@@ -155,10 +145,25 @@ function describeClosestVolume(facts: Facts, claim: Claim): string | null {
 		: `${formatResource(closest.resource)} ${joinWithAnd(closest.reasons)}`;
 }
 
+function offerOnlyClass(facts: Facts, claim: Claim, classes: readonly ApiObject[] | undefined): readonly Option[] {
+	if (classes?.length !== 1) {
+		return [];
+	}
+
+	const name = getName(classes[0]!);
+	return [
+		buildFix(
+			`Use StorageClass ${name} for the claim`,
+			buildPatchCommand(facts, claim, [[['spec', 'storageClassName'], name]]),
+			'The claim gets a volume of that class. Further claims need the same, or a default StorageClass.',
+			'The class of a claim cannot be changed again.',
+		),
+	];
+}
+
 function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObject[] | undefined): Diagnosis {
 	// Kubernetes allows setting an unset class once. An empty string requests a static volume and is final.
 	const isUnset = objectAt(claim.live, 'spec')['storageClassName'] !== '';
-	const name = isUnset && classes?.length === 1 ? getName(classes[0]!) : null;
 	return {
 		code: 'storage-class-unset',
 		problem:
@@ -170,26 +175,7 @@ function diagnoseUnsetClass(facts: Facts, claim: Claim, classes: readonly ApiObj
 			classes === undefined
 				? 'no storage class is set'
 				: `available StorageClasses: ${formatNames(classes.map(item => getName(item)))}`,
-		fixes: [
-			name === null
-				? isUnset
-					? buildInspection(
-							classes?.length === 0
-								? 'Install a storage provisioner with a default StorageClass'
-								: 'Mark a StorageClass as the default',
-							buildKubectlCommand(facts, ['get', 'storageclasses'], null),
-							'The claim binds once a class has the annotation ' +
-								'storageclass.kubernetes.io/is-default-class=true, or a matching PersistentVolume ' +
-								'exists.',
-						)
-					: buildRecreateFix(facts, claim)
-				: buildFix(
-						`Use StorageClass ${name} for the claim`,
-						buildPatchCommand(facts, claim, [[['spec', 'storageClassName'], name]]),
-						'The claim gets a volume of that class. Further claims need the same, or a default StorageClass.',
-						'The class of a claim cannot be changed again.',
-					),
-		],
+		fixes: isUnset ? offerOnlyClass(facts, claim, classes) : [buildRecreateFix(facts, claim)],
 	};
 }
 
@@ -201,12 +187,7 @@ function diagnoseProvisioning(facts: Facts, claim: Claim, storageClass: ApiObjec
 		(textAt(claim.live, 'spec.storageClassName') ?? '(none)');
 	const isStatic = provisioner === 'kubernetes.io/no-provisioner';
 	if (event !== undefined && !isStatic) {
-		return {
-			code: 'provisioning-failed',
-			problem: `is Pending (${event.reason})`,
-			detail,
-			fixes: [inspectClaim(facts, claim, `Resolve ${event.reason} with the storage provider`)],
-		};
+		return {code: 'provisioning-failed', problem: `is Pending (${event.reason})`, detail};
 	}
 
 	// With WaitForFirstConsumer, a pending claim is usually the effect of an unscheduled pod, not its cause.
@@ -225,14 +206,12 @@ function diagnoseProvisioning(facts: Facts, claim: Claim, storageClass: ApiObjec
 				code: 'volume-unavailable',
 				problem: `is Pending: its class has no provisioner, and ${describeClosestVolume(facts, claim) ?? 'no PersistentVolume matches'}`,
 				detail,
-				fixes: [inspectClaim(facts, claim, 'Create a PersistentVolume that matches the claim')],
 			}
 		: {
 				code: 'provisioning-failed',
 				confidence: 'likely',
 				problem: `is Pending: provisioner ${provisioner} has not created a volume`,
 				detail,
-				fixes: [inspectClaim(facts, claim, `Check that ${provisioner} is installed and running`)],
 			};
 }
 
@@ -269,12 +248,7 @@ function diagnoseClaim(facts: Facts, claim: Claim): Diagnosis | null {
 	}
 
 	if (phase === 'Lost') {
-		return {
-			code: 'volume-lost',
-			problem: `has lost PersistentVolume ${name}`,
-			detail: 'status.phase is Lost',
-			fixes: [inspectClaim(facts, claim, `Recreate PersistentVolume ${name} from its disk or a backup`)],
-		};
+		return {code: 'volume-lost', problem: `has lost PersistentVolume ${name}`, detail: 'status.phase is Lost'};
 	}
 
 	if (isTerminating(claim.live) && claim.users.length > 0 && name !== '') {
@@ -313,7 +287,6 @@ function diagnoseClaim(facts: Facts, claim: Claim): Diagnosis | null {
 				problem: 'could not be resized',
 				detail: failure.message,
 				impact: {level: 'risk', summary: 'The volume keeps its old size.'},
-				fixes: [inspectClaim(facts, claim, 'Resolve the resize error with the storage provider')],
 			};
 }
 

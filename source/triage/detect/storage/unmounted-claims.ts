@@ -56,9 +56,8 @@ export const detectUnmountedClaims: Detector = facts => {
 					],
 					suspects: [suspect(workload, /\.volume(?:Mount)?s\b/u)],
 					fixes: [buildChartFix(`Mount ${formatResource(claim)} again`)],
-					avoid: [
-						`Do not delete the claim. Copy anything that was written to ${lost.path} since the upgrade before the pod is replaced.`,
-					],
+					caution: `First copy what was written to ${lost.path} since the upgrade: it is lost with the pod.`,
+					avoid: ['Do not delete the claim: it has the earlier data.'],
 				});
 	});
 };

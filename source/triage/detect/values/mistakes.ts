@@ -169,7 +169,7 @@ function offerCorrection(facts: Facts, {path, alternative, ...preferred}: ValueM
 	const asInteger = {
 		...offer(preferred),
 		effect: 'Keeps all other values. A values file makes it a float again, so change your pipeline or the template too.',
-		candidates: getValueChanges(asString.request).filter(change => change.kind === 'set'),
+		candidates: [getValueChanges(asString.request).filter(change => change.kind === 'set')],
 	};
 	const listFields = ({request}: Option): readonly RenderedChange[] =>
 		(findTrial(facts, getValueChanges(request))?.fields ?? []).filter(field => !field.path.includes('annotations'));
