@@ -66,7 +66,7 @@ function classifyFinding(finding: Finding, isDeployed: boolean): StateName | nul
 }
 
 /** Null for a remark. `isDeployed` says whether Helm marked the latest revision as deployed. */
-export function getFindingState(finding: Finding, isDeployed: boolean): ReleaseState | null {
+function getFindingState(finding: Finding, isDeployed: boolean): ReleaseState | null {
 	const name = classifyFinding(finding, isDeployed);
 	if (name === null) {
 		return null;
