@@ -173,7 +173,7 @@ export const toolDisplayNames: Readonly<Record<ExternalOwner['tool'], string>> =
 
 /** How to stop each tool from reverting a manual change. */
 export const pauseInstructions: Readonly<Record<ExternalOwner['tool'], string>> = {
-	flux: 'suspend its HelmRelease (helm-triage flux NAME suspend)',
+	flux: 'suspend its HelmRelease with the flux action',
 	argocd: 'disable automated sync on its Application',
 	terraform: 'make sure that no terraform apply is running or scheduled',
 	rancher: 'make sure that no Rancher operation is running',

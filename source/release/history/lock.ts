@@ -151,7 +151,7 @@ const describeLockSignals = (
 /** Explains how to resolve an inconclusive verdict. */
 const describeUnknownLockAge = ({now}: LockInput, createdAt: number | null): string =>
 	`The lock's age is unknown without ${createdAt === null || now === null ? 'its creation' : 'the current server'} time. ` +
-	'Connect to the cluster, or pass --client-dead REASON if the Helm client has stopped.';
+	'Connect to the cluster, or declare the Helm client dead if it has stopped.';
 
 const describeSkippedNewerRecord = (history: History, last: Revision): readonly string[] => {
 	const newest = history.revisions[0]?.revision ?? 0;
@@ -192,7 +192,7 @@ const listLockReasons = (
 	wasClientSeenRunning(input)
 		? [
 				...describeLockSignals(input, evaluation),
-				'Wait for that client to finish, or stop it first; --client-dead cannot override a running client.',
+				'Wait for that client to finish, or stop it first: a running client cannot be declared dead.',
 			]
 		: listIndirectLockReasons(history, last, evaluation, input);
 
@@ -303,7 +303,7 @@ export const evaluateLock = (history: History, input: LockInput): EvaluatedLock 
 			...(clientVerdict === 'cannot-tell' ? [describeUnknownLockAge(input, createdAt)] : []),
 		],
 		byClient: clientVerdict,
-		explainsOverride: wasClientSeenRunning(input) || clientVerdict === 'cannot-tell',
+		explainsOverride: wasClientSeenRunning(input),
 	};
 };
 

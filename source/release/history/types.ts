@@ -93,7 +93,7 @@ export type Lock = {
 	/** Server-side creation time of the pending record. */
 	readonly since: string | null;
 	readonly reasons: readonly string[];
-	/** Whether the reasons say what `--client-dead` can do about this lock. */
+	/** Whether the reasons say that the client cannot be declared dead. */
 	readonly explainsOverride?: boolean;
 };
 

@@ -225,7 +225,7 @@ export const buildUninstallOption = (facts: Facts, {title, noHooks, effect}: Uni
 	risk: 'high',
 	...buildTriageCommand(facts, {action: 'uninstall', noHooks}),
 	effect,
-	undo: 'helm-triage undo restores only the release records, Secrets and ConfigMaps. Other resources, including PVCs and their data, are lost.',
+	undo: 'The undo action restores only the release records, Secrets and ConfigMaps. Other resources, including PVCs and their data, are lost.',
 	revision: null,
 });
 
@@ -238,7 +238,7 @@ export const buildRestoreOption = (facts: Facts, revision: number | null): Optio
 	effect:
 		`Marks revision ${revision} deployed so that upgrades work again. Live resources do not change. ` +
 		'Blocked if any resource is missing.',
-	undo: 'helm-triage undo restores the record, unless the release has changed since.',
+	undo: 'The undo action restores the record, unless the release has changed since.',
 	revision,
 });
 
@@ -251,7 +251,7 @@ export const buildMarkFailedOption = (facts: Facts, revision: number | null, bas
 	effect:
 		`Marks revision ${revision} failed, which clears the lock. Live resources do not change. ` +
 		`The next upgrade starts from ${base === null ? `revision ${revision}` : `deployed revision ${base}`}.`,
-	undo: 'helm-triage undo restores the record, unless the release has changed since.',
+	undo: 'The undo action restores the record, unless the release has changed since.',
 	revision,
 });
 
@@ -273,7 +273,7 @@ export const buildMarkDeployedOption = (
 	effect:
 		`Marks revision ${revision} deployed${previous === null ? '' : ` and revision ${previous} superseded`} to ` +
 		'match what is running. Live resources do not change.',
-	undo: 'helm-triage undo restores the records, unless the release has changed since.',
+	undo: 'The undo action restores the records, unless the release has changed since.',
 	revision,
 });
 
@@ -298,7 +298,7 @@ export const buildRemoveRecordOption = (
 				? 'Frees the revision number. Helm then has no record of this release.'
 				: `Frees the revision number, and Helm continues from revision ${base}. ` +
 					'Resources created only by the corrupt revision remain untracked.',
-		undo: 'helm-triage undo restores the record.',
+		undo: 'The undo action restores the record.',
 		revision,
 	};
 };
@@ -325,7 +325,7 @@ export const buildRepairOption = (
 		revision = null,
 		needs = null,
 		risk = 'medium',
-		undo = 'helm-triage undo restores the records, unless the release has changed since.',
+		undo = 'The undo action restores the records, unless the release has changed since.',
 	}: RepairOptionInput,
 ): Option => ({
 	id: 'repair',
@@ -366,7 +366,7 @@ export const buildAdoptOption = (
 		? buildTriageCommand(facts, {action: 'adopt', objects, keep: holdsData(objects)})
 		: {command: null, needs: [needs]}),
 	effect,
-	undo: 'helm-triage undo removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
+	undo: 'The undo action removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',
 	revision: null,
 });
 

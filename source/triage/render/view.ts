@@ -21,7 +21,7 @@ export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null =
 		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
 		(unread === 0 ? '' : `${unread} not read, `) +
 		(differs === 0 ? `no ${unread === 0 ? '' : 'known '}drift${defaults}` : `${differs} drifted`) +
-		(added === 0 ? '' : `, ${added} added outside Helm (see drift --all)`)
+		(added === 0 ? '' : `, ${added} added outside Helm`)
 	);
 };
 

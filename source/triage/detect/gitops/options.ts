@@ -27,7 +27,7 @@ export const buildFluxOption = (
 	risk: operation === 'suspend' ? 'low' : 'medium',
 	...buildTriageCommand(facts, {action: 'flux', operation}),
 	effect,
-	undo: operation === 'suspend' ? 'Resume it.' : 'Roll back with --suspend.',
+	undo: operation === 'suspend' ? 'Resume it.' : 'Suspend Flux and roll back.',
 	revision: null,
 });
 

@@ -136,7 +136,7 @@ export const detectUninstallStuck: Detector = facts => {
 			),
 			facts.clientDead === null
 				? null
-				: createEvidence(`the Helm client was declared dead: ${facts.clientDead}`, '--client-dead'),
+				: createEvidence(`the Helm client was declared dead: ${facts.clientDead}`, 'stated by you'),
 			hooks.length === 0
 				? null
 				: createRecordEvidence(

@@ -46,7 +46,7 @@ const summarizeLogError = (facts: Facts, logError: ExplainFinding): LogFindingSu
 			severity: 'info',
 			confidence: 'cannot-tell',
 			summary: `The log may be from the Helm client of revision ${last.revision}: ${lowercaseFirst(title)}`,
-			meaning: 'If it is, that client has exited: run triage again with --client-dead REASON.',
+			meaning: 'If it is, that client has exited, and you can declare it dead.',
 		};
 	}
 

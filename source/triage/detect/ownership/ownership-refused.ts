@@ -156,8 +156,8 @@ export const detectOwnershipConflict: Detector = facts => {
 				(reportedOwner === 'nobody' ? explainFormerHook(facts, failure.parsed.object) : null) ??
 				ownershipExplanations[reportedOwner],
 			needs:
-				'the ownership resolved: adopt an unowned resource (helm-triage adopt, or --take-ownership once), ' +
-				'rename or move one from another release (helm-triage adopt lists the steps), or omit one that a ' +
+				'the ownership resolved: adopt an unowned resource (the adopt action, or Helm with --take-ownership once), ' +
+				'rename or move one from another release (the adopt action lists the steps), or omit one that a ' +
 				'controller owns',
 			effect: 'Helm creates or adopts the resource and continues.',
 			notChecked: 'the owners of the live resource, and whether another release includes it',
