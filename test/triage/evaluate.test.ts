@@ -77,7 +77,7 @@ describe('triage', () => {
 		).toMatchInlineSnapshot(`"8 of 9 resources ready, 1 drifted"`);
 		expect(
 			formatLiveSummary({live: {objects: 9, ready: 9, unread: 0, differs: 0, folded: 0, added: 1}}),
-		).toMatchInlineSnapshot(`"9 of 9 resources ready, no drift, 1 added outside Helm (see drift --all)"`);
+		).toMatchInlineSnapshot(`"9 of 9 resources ready, no drift, 1 added outside Helm"`);
 		expect(formatLiveSummary({live: null})).toBeNull();
 	});
 
@@ -227,7 +227,7 @@ describe('release managed by another tool', () => {
 			revision: null,
 		});
 		expect(formatNeeds(found.findings[0]?.options[0]?.needs)).toMatchInlineSnapshot(
-			`"Flux paused first: suspend its HelmRelease (helm-triage flux NAME suspend)"`,
+			`"Flux paused first: suspend its HelmRelease with the flux action"`,
 		);
 		expect(found.findings[0]?.avoid[0]).toEqual(wording());
 	});

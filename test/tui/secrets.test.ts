@@ -5,6 +5,7 @@ import {parseObjectDump} from '../../source/release/input/read-objects.ts';
 import {decodeRecord} from '../../source/release/record/decode-record.ts';
 import type {JsonValue} from '../../source/shared/json.ts';
 import type {KeyCommand} from '../../source/tui/keys/table.ts';
+import {getActiveBindings} from '../../source/tui/root/state.ts';
 import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedOutput} from '../support/secrets/manifest.ts';
 import {plantedObject} from '../support/secrets/release.ts';
@@ -44,6 +45,19 @@ const tabs: ReadonlyArray<readonly [KeyCommand, string]> = [
 	['next-part', 'Metadata of'],
 ];
 
+/** Where it cannot scroll, the same key opens the logs. */
+async function canScrollSideways(ui: Driver): Promise<boolean> {
+	let canScroll = false;
+	await ui.see({
+		name: 'the keys',
+		isMet(root) {
+			canScroll = getActiveBindings(root).some(({verb, unavailable}) => verb === 'right' && unavailable === null);
+			return true;
+		},
+	});
+	return canScroll;
+}
+
 /** Scrolls through the whole pane, vertically and horizontally, with and without wrapping. */
 const scrollThroughPane = async (ui: Driver, pages = 20): Promise<void> => {
 	for (let page = 0; page < pages; page++) {
@@ -51,7 +65,7 @@ const scrollThroughPane = async (ui: Driver, pages = 20): Promise<void> => {
 		await ui.frame();
 	}
 
-	for (let step = 0; step < 8; step++) {
+	for (let step = (await canScrollSideways(ui)) ? 8 : 0; step > 0; step--) {
 		ui.press('right');
 	}
 

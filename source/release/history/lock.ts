@@ -151,7 +151,7 @@ const describeLockSignals = (
 /** Explains how to resolve an inconclusive verdict. */
 const describeUnknownLockAge = ({now}: LockInput, createdAt: number | null): string =>
 	`The lock's age is unknown without ${createdAt === null || now === null ? 'its creation' : 'the current server'} time. ` +
-	'Connect to the cluster, or declare the Helm client dead if it has stopped.';
+	'Connect to the cluster, or declare the Helm client dead.';
 
 const describeSkippedNewerRecord = (history: History, last: Revision): readonly string[] => {
 	const newest = history.revisions[0]?.revision ?? 0;

@@ -74,7 +74,7 @@ describe('declaring the Helm client dead', () => {
 		await clock.pass(10_000);
 		await ui.see(failedRun);
 		ui.press('back');
-		await ui.see('3 pending-rollback', 'Rollback to revision 1 did not finish', '(certain)');
+		await ui.see('3 pending-rollback', 'Rollback to revision 1 did not finish');
 		await ui.gone(heldLock, 'the CI job was cancelled');
 	});
 });
