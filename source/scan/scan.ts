@@ -3,8 +3,10 @@ import {runbookRules} from '../explain/catalog/runbook.ts';
 import type {RuleId, Severity} from '../explain/types.ts';
 import {findArgoApplications} from '../gitops/argo.ts';
 import {helmReleaseKind} from '../gitops/helm-release.ts';
+import {compareStates, needsAttention, type StateName} from '../health/release-state.ts';
 import {listFluxOnlyRows} from '../health/releases/rows.ts';
 import type {Redactor} from '../redact/types.ts';
+import {formatReleaseAddress} from '../release/address.ts';
 import type {ReleaseRow} from '../release/history/types.ts';
 import {listFlux, type FluxListing} from '../session/helm-releases.ts';
 import {listReleases} from '../session/list-releases.ts';
@@ -14,10 +16,11 @@ import {mergeGenerators} from '../shared/concurrency.ts';
 import {chainComparisons} from '../shared/format.ts';
 import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
+import {formatApiTimestamp} from '../shared/time.ts';
 import {collectReleaseFacts} from '../triage/pipeline.ts';
 import {triage} from '../triage/evaluate.ts';
 import {severitiesDescending} from '../triage/link/rank.ts';
-import {impactLevels, type Finding, type Impact} from '../triage/types.ts';
+import {impactLevels, type Finding, type Impact, type Triage} from '../triage/types.ts';
 import {findApiRemovals} from './api-removals.ts';
 import {formatReleaseName, visitReleases} from './shared-reads.ts';
 
@@ -29,11 +32,25 @@ export type ScanFinding = Pick<ReleaseRow, 'namespace' | 'name' | 'revision'> &
 		readonly cause: string | null;
 	};
 
+export type ScanState = Pick<ReleaseRow, 'namespace' | 'name'> & {
+	readonly state: StateName;
+	/** The state's short label. */
+	readonly problem: string;
+	/** The change that is blamed for it, unless that is only a guess. */
+	readonly change: string | null;
+	/** When the failure or the lock began, in RFC 3339. */
+	readonly since: string | null;
+};
+
 /** Its text is already redacted, because each cluster has its own redactor. */
 export type ClusterScan = {
 	readonly context: string | null;
 	/** The number of releases that were triaged. */
 	readonly releases: number;
+	/** The cluster's time in RFC 3339, or null if it is not known. */
+	readonly time: string | null;
+	/** One for each triaged release, worst first. */
+	readonly states: readonly ScanState[];
 	readonly findings: readonly ScanFinding[];
 	readonly notChecked: ReadonlyArray<ReadFailure & {readonly releases: readonly string[]}>;
 	/** Why the cluster, or some of its releases, could not be scanned. */
@@ -48,7 +65,7 @@ export type RuleGroup = {
 };
 
 /** `kubeMinor` is the minor version of a planned cluster upgrade. */
-type ScanOptions = {readonly kubeMinor: number | null; readonly sampleLogs?: boolean};
+export type ScanOptions = {readonly kubeMinor: number | null; readonly sampleLogs?: boolean};
 
 type ScanTarget = Pick<ReleaseRow, 'namespace' | 'name' | 'driver'>;
 
@@ -80,12 +97,32 @@ function deferLearning(redactor: Redactor): Redactor {
 	};
 }
 
+function summarizeState({state, lock, evidence}: Triage, {text}: Redactor): Omit<ScanState, 'namespace' | 'name'> {
+	const summary = {state: state.name, problem: state.problem};
+	if (!needsAttention(state.name)) {
+		return {...summary, change: null, since: null};
+	}
+
+	const failedAt = evidence.timeline.find(({source}) => source === 'failure')?.time ?? null;
+	const blamed = evidence.timeline
+		.flatMap(({changes}) => changes)
+		.find(({isBlamed, confidence}) => isBlamed && confidence !== 'cannot-tell');
+	// A lock is not the fault of the change that its revision made.
+	const isLocked = state.name === 'blocked' && lock !== null && lock.verdict !== 'none';
+	const source = blamed?.release === undefined ? '' : `${formatReleaseAddress(blamed.release)} `;
+	return {
+		...summary,
+		change: blamed === undefined || isLocked ? null : text(source + blamed.description),
+		since: isLocked ? lock.since : formatApiTimestamp(failedAt),
+	};
+}
+
 async function scanRelease(
 	session: Session,
 	{namespace, name, driver}: ScanTarget,
 	{kubeMinor, sampleLogs = false}: ScanOptions,
 	signal: AbortSignal,
-): Promise<Result<{findings: readonly ScanFinding[]; unknown: readonly ReadFailure[]}>> {
+): Promise<Result<{state: ScanState; findings: readonly ScanFinding[]; unknown: readonly ReadFailure[]}>> {
 	const read = await drainSteps(
 		collectReleaseFacts({...session, driver}, {namespace, name, live: true, sampleLogs}, signal),
 	);
@@ -94,11 +131,13 @@ async function scanRelease(
 	}
 
 	const {facts} = read.value;
-	const {findings, unknown} = triage(facts);
+	const result = triage(facts);
+	const {findings, unknown} = result;
 	const {text} = session.redactor;
 	// A substring keeps its whole manifest in memory, and a copy does not.
 	return ok(
 		structuredClone({
+			state: {namespace, name, ...summarizeState(result, session.redactor)},
 			findings: [...findings, ...(kubeMinor === null ? [] : findApiRemovals(facts, kubeMinor))].map(finding => ({
 				context: session.location.context,
 				namespace,
@@ -182,6 +221,8 @@ export async function* scanCluster(
 	return ok({
 		context,
 		releases: scanned.length,
+		time: listing.serverTimeIsFloor ? null : formatApiTimestamp(listing.serverTime),
+		states: scanned.map(({state}) => state).toSorted((a, b) => compareStates(a.state, b.state)),
 		findings: scanned.flatMap(({findings}) => findings),
 		notChecked: [
 			...[...listing.readErrors, ...(await listFluxErrors(session, flux, signal))].map(({message}) => ({
@@ -224,7 +265,15 @@ export async function* scanContexts(
 			const scan = session.ok ? yield* forwardProgress(scanCluster(session.value, options, signal)) : session;
 			scans[index] = scan.ok
 				? scan.value
-				: {context, releases: 0, findings: [], notChecked: [], errors: [{...scan.problem, releases: []}]};
+				: {
+						context,
+						releases: 0,
+						time: null,
+						states: [],
+						findings: [],
+						notChecked: [],
+						errors: [{...scan.problem, releases: []}],
+					};
 		}
 	}
 

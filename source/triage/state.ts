@@ -130,7 +130,7 @@ function decideRecordState(row: RowWithHealth, clock: LockClock): ReleaseState |
 		: null;
 }
 
-function decidePodState({status, code, ready, desired, isSurge}: ReleaseHealth): ReleaseState {
+export function decidePodState({status, code, ready, desired, isSurge}: ReleaseHealth): ReleaseState {
 	const problem = findCauseLabel(code ?? '') ?? getRule('not-ready').label;
 	if (status === 'down') {
 		return {name: 'down', problem};

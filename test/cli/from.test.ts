@@ -73,19 +73,19 @@ describe('history', () => {
 		expect({code, stderr}).toEqual({code: 0, stderr: ''});
 		expect(stdout.split('\n').slice(0, 6)).toMatchInlineSnapshot(`
 			[
-			  "REV  STATUS           CREATED               TOOK  CHART      APP VERSION  WRITER  DESCRIPTION",
-			  " 14  pending-upgrade  2026-11-02T08:00:00Z     ·  api-2.4.0  1.9.0        ·       Preparing upgrade",
-			  " 13  failed           2026-11-02T07:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade "api" failed: context deadline exceeded",
-			  " 12  deployed         2026-11-02T06:00:00Z     ·  api-2.4.0  1.9.0        ·       Upgrade complete",
+			  "REV  HELM             RESULT               CREATED  CHANGES",
+			  " 14  pending-upgrade  locked  2026-11-02T08:00:00Z  no changes",
+			  " 13  failed                   2026-11-02T07:00:00Z  no changes",
+			  " 12  deployed                 2026-11-02T06:00:00Z  no earlier record to compare",
 			  "",
-			  "Helm sees revision 14 as the latest of payments/api; revision 12 is deployed.",
+			  "Locked by revision 14 since 2026-11-02T08:00:00Z: may be active or stale.",
 			]
 		`);
 		expect(stdout).toEqual(wording('revision 14', '2026-11-02T08:00:00Z'));
 	});
 
 	it('shows the decode error of a corrupt record', async () => {
-		const {code, stdout} = await runCli(['history', 'api', '--from', broken]);
+		const {code, stdout} = await runCli(['history', 'api', '-o', 'wide', '--from', broken]);
 		expect(code).toBe(0);
 		expect(stdout).toContain('unreadable: truncated-gzip');
 		expect(stdout).toContain('newest-undecodable: ');

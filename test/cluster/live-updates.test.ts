@@ -71,7 +71,7 @@ it.each(sample(majors.toReversed()))(
 			await ui.see('Roll back to revision 1');
 
 			ui.press('open');
-			await ui.see('GO', 'r run');
+			await ui.see('Preflight passed', 'r run');
 			ui.press('run');
 			await ui.see('Type the release name');
 			ui.type('web\r');
@@ -104,9 +104,10 @@ it.runIf(isFullRun())(
 async function deployBehindProxy(trial: Trial, fate?: 'crash') {
 	const [proxy] = await Promise.all([startFaultProxy(trial), deploy(trial, 4, 'web', fate)]);
 	const scan = async (...flags: string[]) =>
-		runCli(['scan', `--kubeconfig=${proxy.kubeconfig}`, `--namespace=${trial.namespace}`, ...flags], {
-			environment: {HOME: trial.home},
-		});
+		runCli(
+			['scan', '--output=wide', `--kubeconfig=${proxy.kubeconfig}`, `--namespace=${trial.namespace}`, ...flags],
+			{environment: {HOME: trial.home}},
+		);
 	return {proxy, scan, openProxiedUi: async () => openUi({...trial, kubeconfig: proxy.kubeconfig}, 4)};
 }
 

@@ -24,6 +24,10 @@ describe('scan', () => {
 		expect(scan).toMatchObject({releases: rows.length, errors: []});
 		for (const {namespace, name} of rows) {
 			const {triage} = await valueOf(triageRelease(session, {namespace, name, live: true}, signal));
+			expect(scan.states.find(item => item.namespace === namespace && item.name === name)).toMatchObject({
+				state: triage.state.name,
+				problem: triage.state.problem,
+			});
 			expect(scan.findings.filter(item => item.namespace === namespace && item.name === name)).toMatchObject(
 				triage.findings.map(({row, severity, title}) => ({rule: row, severity, title})),
 			);
@@ -89,8 +93,15 @@ describe('scan', () => {
 		expect(await cli(['scan', ...flags], await openRecording(name))).toMatchObject({code});
 	});
 
+	it('prints one row for each release that needs attention, worst first', async () => {
+		const {stdout} = await cli(['scan'], await demoSession());
+		expect(stdout).toMatch(/^down +payments\/fraud .*^blocked +payments\/api .*^at risk +search\/suggest /msv);
+		expect(stdout).not.toContain('shop/catalog');
+		expect(stdout).toEqual(wording('Next: helm-triage triage'));
+	});
+
 	it('lists informational findings on one line per rule', async () => {
-		const {stdout} = await cli(['scan'], await openRecording('uninstalled-kept-helm4'));
+		const {stdout} = await cli(['scan', '-o', 'wide'], await openRecording('uninstalled-kept-helm4'));
 		expect(stdout).toEqual(wording('payments/api'));
 	});
 

@@ -24,6 +24,6 @@ it('says in the history that a deployed revision fails', async () => {
 		return stdout;
 	};
 
-	expect(await history()).toEqual(wording('revision 4', 'OOMKilled'));
+	expect(await history()).toEqual(wording('down', 'OOMKilled'));
 	expect(await history('--no-health')).not.toContain('OOMKilled');
 });

@@ -3,7 +3,13 @@ import type {JournalEntry} from '../../audit/journal-format.ts';
 import {resolveAllPolicies} from '../../config/resolve-policy.ts';
 import {getRowVerdict} from '../../health/release-state.ts';
 import {collectHealthFacts} from '../../health/releases/collect.ts';
-import {buildHealthIndex, unknownHealth, type HealthFacts} from '../../health/releases/evaluate.ts';
+import {
+	buildHealthIndex,
+	isUnhealthy,
+	unknownHealth,
+	type HealthFacts,
+	type ReleaseHealth,
+} from '../../health/releases/evaluate.ts';
 import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {evaluateLock} from '../../release/history/lock.ts';
@@ -17,12 +23,14 @@ import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
 import type {ExitCode} from '../../shared/result.ts';
 import {safeLiteral} from '../../shared/safe-text.ts';
 import {findExternalOwners} from '../../triage/ownership/gitops.ts';
+import {decidePodState} from '../../triage/state.ts';
 import {CommandError, unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
 import {formatRevisionTable, describeHistory, serializeHistory} from '../output/history.ts';
 import {toUtcTimestamp} from '../output/json.ts';
 import {joinBlocks, type Lines} from '../output/layout.ts';
 import type {Output, SafeJson} from '../output/output.ts';
+import {buildRevisionRows} from '../output/revision-rows.ts';
 import {formatTerminalTable, type Column} from '../output/table.ts';
 import {resolveReleaseArgument, revisionFlag} from '../parse/arguments.ts';
 
@@ -33,7 +41,11 @@ function formatJournalTable(entries: readonly JournalEntry[], output: Output): L
 		{title: 'RUN BY HELM-TRIAGE', cell: ({began}) => toUtcTimestamp(began)},
 		{title: 'USER', minWidth: 6, cell: ({person}) => output.line(person)},
 		{title: 'ACTION', cell: ({action}) => output.line(action)},
-		{title: 'RESULT', minWidth: 10, cell: entry => output.line(formatAuditResult(entry))},
+		{
+			title: 'RESULT',
+			minWidth: 10,
+			cell: entry => output.line(entry.result === 'succeeded' ? 'completed' : formatAuditResult(entry)),
+		},
 		{title: 'BACKUP', cell: ({backupId}) => output.command(backupId)},
 	];
 	return actions.length === 0 ? [] : [formatTerminalTable(columns, actions, output)];
@@ -61,7 +73,9 @@ export const historyCommand: Command = {
 	notes: [
 		'Lists the newest revision first, or starts at REVISION. Times come from the API server; ' +
 			'· marks an unknown value. The lock and inconsistencies always cover the whole history.',
-		'A revision is reported as failing if its pods fail now, or if triage saw it fail from this machine.',
+		'RESULT says whether the pods fail now, or triage saw a revision fail from this machine. It reads no logs, so an ' +
+			'empty cell does not mean that the revision works. The rollback candidate is chosen from the records alone.',
+		'-o wide adds the duration, chart, writer and description of each revision.',
 		'Actions that helm-triage ran from this machine follow the table (in JSON: `journal`, oldest first).',
 	],
 	flags: [
@@ -69,7 +83,7 @@ export const historyCommand: Command = {
 		revisionFlag,
 		defineBooleanFlag('no-health', 'Do not read workloads and pods'),
 	],
-	outputs: ['table', 'json'],
+	outputs: ['table', 'json', 'wide'],
 	run: async context => runHistory(context),
 };
 
@@ -78,7 +92,7 @@ async function readHistory(
 	session: Session,
 	query: ReleaseQuery,
 	{output, flags, signal}: CommandContext,
-): Promise<LoadedHistory & {readonly current: Verdict}> {
+): Promise<LoadedHistory & {readonly health: ReleaseHealth}> {
 	const healthRead = new AbortController();
 	const healthSignal = AbortSignal.any([signal, healthRead.signal]);
 	const readHealth = async (namespace: string): Promise<HealthFacts | null> =>
@@ -91,7 +105,7 @@ async function readHistory(
 		const facts = await (target === expected ? prefetched : readHealth(target));
 		const index = facts && buildHealthIndex(facts, loaded.serverTime ?? session.clock.now());
 		const health = index?.releases.get(`${target}/${query.name}`) ?? unknownHealth;
-		return {...loaded, current: getRowVerdict({health})};
+		return {...loaded, health};
 	} finally {
 		healthRead.abort();
 	}
@@ -107,7 +121,8 @@ const runHistory = async (context: CommandContext): Promise<ExitCode> => {
 
 	const session = unwrap(await open());
 	const {clock, staleAfter, clientDead, config, location} = session;
-	const {history, serverTime, serverTimeIsFloor, current} = await readHistory(session, {namespace, name}, context);
+	const {history, serverTime, serverTimeIsFloor, health} = await readHistory(session, {namespace, name}, context);
+	const current = getRowVerdict({health});
 	const getVerdict = (item: Revision): Verdict =>
 		getRevisionVerdict(item, item === history.revisions[0] ? current : null);
 	const start = revision === null ? 0 : history.revisions.findIndex(entry => entry.revision === revision);
@@ -155,10 +170,12 @@ const runHistory = async (context: CommandContext): Promise<ExitCode> => {
 		});
 	} else {
 		const now = serverTimeIsFloor ? clock.now() : (serverTime ?? clock.now());
+		const podState = isUnhealthy(health) ? decidePodState(health) : null;
+		const rows = buildRevisionRows(history, revisions, podState, session.redactor);
 		output.print(
 			joinBlocks(
-				[formatRevisionTable(revisions, now, output)],
-				describeHistory(listed, lock, getVerdict, output),
+				[formatRevisionTable(rows, now, output, format === 'wide')],
+				describeHistory(listed, lock, output),
 				formatJournalTable(journal, output),
 			),
 		);

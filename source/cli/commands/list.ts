@@ -201,7 +201,7 @@ export const listCommand: Command = {
 		'Lists releases of every status. Status filters can be combined, and apply to the latest revision.',
 		`With more than ${maxReleasesToCheck} releases, only the labels of the records are read, unless you pass --check or -o wide.`,
 		'READY counts the pods of Deployments, StatefulSets and DaemonSets. Releases with failing pods come first.',
-		'Ready pods do not show that a release works. Use triage or scan for that.',
+		'Reads no logs, and ready pods do not show that a release works. Use triage or scan --logs for that.',
 	],
 	flags: [
 		defineBooleanFlag('no-health', 'Do not read workloads, pods and Flux HelmReleases'),
@@ -252,6 +252,9 @@ const printReleases = (
 		output.print(joinLines(names));
 	} else {
 		output.print(formatReleaseTable(rows, table));
+		if (rows.length > 0 && table.hasHealth && output.isTerminal) {
+			output.remark(safeLiteral('Logs were not read, so ready pods may still fail. Use scan --logs.'));
+		}
 	}
 
 	if (rows.length === 0 && allRows.length > 0 && names === null) {

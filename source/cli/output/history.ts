@@ -1,9 +1,10 @@
 import {getRevisionVerdict, type Verdict} from '../../health/verdict.ts';
 import {formatChartWithVersion} from '../../release/history/revisions.ts';
 import type {History, Lock, Revision} from '../../release/history/types.ts';
+import {compact} from '../../shared/compact.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {formatDuration} from '../../shared/time.ts';
-import {sanitizeReleaseStatus} from './color.ts';
+import {sanitizeReleaseStatus, type Tone} from './color.ts';
 import {
 	formatDecodeErrorCell,
 	formatReleaseReference,
@@ -20,6 +21,7 @@ import {
 	formatTerminalTable,
 	unknownMarker,
 	type Cell,
+	type Column,
 } from './table.ts';
 
 type GetVerdict = (revision: Revision) => Verdict;
@@ -76,27 +78,47 @@ const serializeHistoryRevision = (revision: Revision, verdict: Verdict, output: 
 	fault: serializeDecodeError(revision.decodeError, output),
 });
 
+export type RevisionRow = Revision & {
+	readonly result: {readonly text: string; readonly tone: Tone};
+	readonly changes: string;
+};
+
 /** `now` is the time that ages are measured from, in epoch milliseconds. */
-export const formatRevisionTable = (revisions: readonly Revision[], now: number, output: Output): SafeText =>
-	formatTerminalTable(
+export function formatRevisionTable(
+	rows: readonly RevisionRow[],
+	now: number,
+	output: Output,
+	isWide: boolean,
+): SafeText {
+	const recordColumns: ReadonlyArray<Column<RevisionRow>> = [
+		{title: 'TOOK', align: 'right', cell: ({took}) => formatDuration(took)},
+		{title: 'CHART', minWidth: 10, cell: revision => output.line(formatChartWithVersion(revision))},
+		{title: 'APP VERSION', minWidth: 8, cell: ({appVersion}) => output.line(appVersion)},
+		{title: 'WRITER', minWidth: 4, cell: ({writer}) => output.line(writer)},
+		{title: 'DESCRIPTION', minWidth: 20, cell: revision => buildDescriptionCell(revision, output)},
+	];
+	return formatTerminalTable(
 		[
 			{title: 'REV', align: 'right', cell: ({revision}) => createTableCell(revision, 'strong')},
-			{title: 'STATUS', cell: ({status}) => createStatusCell(status, output)},
-			{title: 'CREATED', cell: ({created}) => formatTimeCell(created, now, output)},
-			{title: 'TOOK', align: 'right', cell: ({took}) => formatDuration(took)},
-			{title: 'CHART', minWidth: 10, cell: revision => output.line(formatChartWithVersion(revision))},
-			{title: 'APP VERSION', minWidth: 8, cell: ({appVersion}) => output.line(appVersion)},
-			{title: 'WRITER', minWidth: 4, cell: ({writer}) => output.line(writer)},
-			{title: 'DESCRIPTION', minWidth: 20, cell: revision => buildDescriptionCell(revision, output)},
+			{title: 'HELM', cell: ({status}) => createStatusCell(status, output)},
+			{title: 'RESULT', cell: ({result}) => createTableCell(output.line(result.text), result.tone)},
+			{
+				title: output.isTerminal ? 'AGE' : 'CREATED',
+				align: 'right',
+				cell: ({created}) => formatTimeCell(created, now, output),
+			},
+			...(isWide ? recordColumns : []),
+			{title: 'CHANGES', minWidth: 20, cell: ({changes}) => output.line(changes)},
 		],
-		revisions,
+		rows,
 		output,
 	);
+}
 
-/** Helm's view of the release, the revisions that fail, the lock and any inconsistencies. */
-export const describeHistory = (history: History, lock: Lock | null, getVerdict: GetVerdict, output: Output): Lines => [
-	formatHelmView(history, output),
-	...history.revisions.flatMap(revision => formatFailure(revision, getVerdict(revision), output)),
+/** What the table has no room for: why revisions failed, the lock and any inconsistencies. */
+export const describeHistory = (history: History, lock: Lock | null, output: Output): Lines => [
+	...formatHelmView(history, output),
+	...history.revisions.flatMap((revision, index) => formatFailure(revision, index === 0, output)),
 	...formatLockLines(lock, output),
 	...history.anomalies.map(({code, message}) => safeText`${safeLiteral(code)}: ${output.text(message)}`),
 ];
@@ -112,21 +134,36 @@ const buildDescriptionCell = ({decodeError, abandoned, description}: Revision, {
 		: createTableCell(safeText`interrupted, unlocked by revision ${abandoned.releasedBy} (${text})`, 'quiet');
 };
 
-const formatHelmView = ({release, helmView: {last, deployed}}: History, output: Output): SafeText => {
+/** Empty unless Helm sees something else than the table suggests. */
+function formatHelmView({release, revisions, helmView: {last, deployed}}: History, output: Output): Lines {
 	const name = formatReleaseReference(release, output);
-
 	if (last === null) {
-		return safeText`Helm cannot read any revision of ${name}.`;
+		return [safeText`Helm cannot read any revision of ${name}.`];
 	}
 
-	return deployed === null
-		? safeText`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
-		: safeText`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`;
-};
+	const marked = revisions.filter(({status}) => status === 'deployed');
+	if (last === revisions[0]?.revision && marked.length === 1 && marked[0]!.revision === deployed) {
+		return [];
+	}
+
+	return [
+		deployed === null
+			? safeText`Helm sees revision ${last} as the latest of ${name}; none is deployed.`
+			: safeText`Helm sees revision ${last} as the latest of ${name}; revision ${deployed} is deployed.`,
+	];
+}
 
 /** Without `--wait`, Helm records a revision as deployed whether or not it works. */
-const formatFailure = ({revision}: Revision, {status, reason}: Verdict, {line}: Output): readonly SafeText[] =>
-	status === 'failing' ? [line(`Revision ${revision} does not work: ${reason}.`)] : [];
+function formatFailure(
+	{revision, status, description, seenFailing}: Revision,
+	isFirst: boolean,
+	{line}: Output,
+): Lines {
+	return compact([
+		isFirst && status === 'failed' && description !== null && line(`Revision ${revision}: ${description}`),
+		seenFailing !== undefined && line(`Revision ${revision} was seen failing: ${seenFailing.replace(/\.$/u, '')}.`),
+	]);
+}
 
 const lockVerdictLabels: Readonly<Record<Lock['verdict'], SafeText>> = {
 	held: safeLiteral('held'),
