@@ -21,10 +21,21 @@ export function shortenAddress(address: string): string {
 }
 
 /** Leaves out the registry and path if they do not change. */
-export function formatImageChange(before: string, after: string): string {
+function shortenImages(before: string, after: string): readonly [string, string] {
 	const prefix = before.slice(0, before.lastIndexOf('/') + 1);
 	const isShared = prefix === after.slice(0, after.lastIndexOf('/') + 1);
-	return [before, after].map(image => (isShared ? image.slice(prefix.length) : image)).join(' → ');
+	return isShared ? [before.slice(prefix.length), after.slice(prefix.length)] : [before, after];
+}
+
+export const formatImageChange = (before: string, after: string): string => shortenImages(before, after).join(' → ');
+
+export function abbreviateImage<Change extends FieldChange>(change: Change): Change {
+	if (change.path.at(-1) !== 'image' || typeof change.before !== 'string' || typeof change.after !== 'string') {
+		return change;
+	}
+
+	const [before, after] = shortenImages(change.before, change.after);
+	return {...change, before, after};
 }
 
 export const limitItems = (items: readonly string[], limit: number): readonly string[] =>
@@ -39,18 +50,24 @@ export const getMetadataChangeKey = ({path, before, after}: FieldChange): string
 		? JSON.stringify([path.slice(-2), before, after])
 		: null;
 
-/** Groups the changes that several resources share, such as a chart version label. `count` counts resources. */
+const versionLabels: ReadonlySet<unknown> = new Set(['helm.sh/chart', 'chart', 'app.kubernetes.io/version']);
+
+/** Whether a label that names the chart or app version gets a new value. A selector's labels do not count. */
+export const isVersionLabel = ({path, change}: FieldChange): boolean =>
+	change === 'changed' && path.at(-3) === 'metadata' && path.at(-2) === 'labels' && versionLabels.has(path.at(-1));
+
+/** Groups the changes that several resources share, such as a chart version label. */
 export const findRepeatedChanges = <Resource, Change>(
 	resources: readonly Resource[],
 	listChanges: (resource: Resource) => readonly Change[],
 	getKey: (change: Change) => string | null,
-): ReadonlyArray<{readonly resource: Resource; readonly changes: readonly Change[]; readonly count: number}> => {
+): ReadonlyArray<{readonly resources: readonly Resource[]; readonly changes: readonly Change[]}> => {
 	const all = resources.flatMap(resource => listChanges(resource).map(change => ({resource, change})));
 	return [...Map.groupBy(all, ({change}) => getKey(change))].flatMap(([key, group]) => {
-		const count = new Set(group.map(({resource}) => resource)).size;
-		return key === null || count < minRepetitions
+		const sharing = [...new Set(group.map(({resource}) => resource))];
+		return key === null || sharing.length < minRepetitions
 			? []
-			: [{resource: group[0]!.resource, changes: group.map(({change}) => change), count}];
+			: [{resources: sharing, changes: group.map(({change}) => change)}];
 	});
 };
 

@@ -6,6 +6,7 @@ import {formatFieldPath, lookupField} from '../shared/field-path.ts';
 import {formatCount} from '../shared/format.ts';
 import type {JsonValue} from '../shared/json.ts';
 import {createStyledLine, joinLineBlocks, type StyledLine} from '../shared/styled-line.ts';
+import {getDiffKind, getRepeatedChangeKey, mergeRenames, sortByImportance, type ArrangedDiff} from './arrange.ts';
 import {
 	abbreviateChecksums,
 	condensedFormat,
@@ -19,7 +20,7 @@ import {
 	shortenAddress,
 	toOverviewRows,
 } from './condense.ts';
-import {hasChartChanged, hasDifferences} from './summary.ts';
+import {findImageChanges, findReplicaChanges, hasChartChanged, hasDifferences} from './summary.ts';
 import type {DiffHighlight, DiffSummary, ObjectDiff, RevisionDiff, ValuesDiff} from './types.ts';
 
 /** Returns the change with both values redacted. */
@@ -60,7 +61,7 @@ export const createValuesDiffRedactor = (
 type DiffFormatOptions = {
 	readonly redactor: Pick<Redactor, 'json' | 'fingerprint' | 'text'>;
 	readonly isLate: () => boolean;
-	/** Collapses repeated labels and CRD schemas, and limits long changes. */
+	/** Sorts the resources, folds repeated changes, renames and CRD schemas, and limits long changes. */
 	readonly condensed?: boolean;
 };
 
@@ -76,6 +77,9 @@ const formatResourceTitle = ({address, source, hook, before, after}: ObjectDiff,
 		`unnamed ${kind ?? 'document'}${source === null ? '' : ` from ${source}`}, line ${line}`;
 	return hook ? `${name} (hook)` : name;
 };
+
+const getShortName = (object: ObjectDiff): string =>
+	object.address === null ? formatResourceTitle(object) : shortenAddress(object.address);
 
 function formatDiffChanges(
 	changes: readonly LocatedChange[],
@@ -103,15 +107,19 @@ const formatObjectChanges = (object: ObjectDiff, options: DiffFormatOptions): re
 		options,
 	);
 
-function formatObjectDiff(object: ObjectDiff, options: DiffFormatOptions): readonly StyledLine[] {
+function describeState({state, renamedFrom}: ArrangedDiff): string {
+	if (renamedFrom !== undefined) {
+		return `replaces ${shortenAddress(renamedFrom)}, which is removed`;
+	}
+
+	return state === 'differs' ? 'changed' : state;
+}
+
+function formatObjectDiff(object: ArrangedDiff, options: DiffFormatOptions): readonly StyledLine[] {
 	const title = formatResourceTitle(object, options.condensed);
 	const changedLines = formatObjectChanges(object, options);
 	return [
-		createStyledLine(
-			`${title}  ${object.state === 'differs' ? 'changed' : object.state}`,
-			'strong',
-			object.changes.length === 0,
-		),
+		createStyledLine(`${title}  ${describeState(object)}`, 'strong', object.changes.length === 0),
 		...(object.why === null ? [] : [createStyledLine(`  ${object.why}`, 'bad')]),
 		...object.errors.map(({side, line, column, message}) =>
 			createStyledLine(`  parse error (${side}) at line ${line}, column ${column}: ${message}`, 'bad'),
@@ -157,80 +165,131 @@ export const formatDiffSummary = (summary: DiffSummary): string => {
 	].join('; ');
 };
 
-const getKind = ({before, after}: ObjectDiff): string | null => (after ?? before)!.kind;
-
 const startsRollout = (object: ObjectDiff): boolean => {
 	const getSetting = (...path: readonly string[]): JsonValue | undefined =>
 		lookupField(object.after?.value ?? null, ['spec', ...path])?.value;
 	return (
-		['Deployment', 'StatefulSet', 'DaemonSet'].includes(getKind(object) ?? '') &&
+		['Deployment', 'StatefulSet', 'DaemonSet'].includes(getDiffKind(object) ?? '') &&
 		object.changes.some(({path}) => path[0] === 'spec' && path[1] === 'template') &&
 		getSetting('paused') !== true &&
 		getSetting('updateStrategy', 'type') !== 'OnDelete'
 	);
 };
 
-const formatOverview = (diff: RevisionDiff, limit: number): readonly StyledLine[] => {
+const formatOverview = (
+	diff: Omit<RevisionDiff, 'objects'> & {readonly objects: readonly ArrangedDiff[]},
+	limit: number,
+): readonly StyledLine[] => {
 	const {objects, chart, images, replicas} = diff;
-
-	const getName = (object: ObjectDiff): string =>
-		object.address === null ? formatResourceTitle(object) : shortenAddress(object.address);
-	const list = (matches: (object: ObjectDiff) => boolean): readonly string[] =>
-		objects.filter(object => !object.hook && matches(object)).map(object => getName(object));
+	const list = (matches: (object: ArrangedDiff) => boolean): readonly string[] =>
+		objects.filter(object => !object.hook && matches(object)).map(object => getShortName(object));
 	const formatReplicas = ({address, path, before, after}: DiffHighlight): string =>
 		`${shortenAddress(address ?? 'unnamed')} ${formatFieldPath(path)} ${before ?? '(none)'} → ${after ?? '(none)'}`;
-	const jobs = hasDifferences(diff) ? objects.filter(object => object.hook && getKind(object) === 'Job') : [];
+	const jobs = hasDifferences(diff) ? objects.filter(object => object.hook && getDiffKind(object) === 'Job') : [];
 	const itemsByLabel = {
 		Removed: list(({state}) => state === 'removed'),
 		Added: list(({state}) => state === 'added'),
+		Renamed: objects.flatMap(object =>
+			object.renamedFrom === undefined ? [] : `${shortenAddress(object.renamedFrom)} → ${getShortName(object)}`,
+		),
 		Chart: hasChartChanged(diff) ? [formatChartChange(chart)] : [],
 		Images: images.map(({before, after}) =>
 			formatImageChange(String(before ?? '(none)'), String(after ?? '(none)')),
 		),
 		Replicas: replicas.map(change => formatReplicas(change)),
-		Restarts: list(startsRollout),
-		Hooks: jobs.map(job => `${getName(job)} (${job.state})`),
+		Restarts: list(object => object.renamedFrom === undefined && startsRollout(object)),
+		Hooks: jobs.map(job => `${getShortName(job)} (${job.state})`),
 	};
 	return Object.entries(itemsByLabel)
 		.flatMap(([label, items]) => toOverviewRows(label, limitItems([...new Set(items)], limit)))
 		.map(({label, text}) => createStyledLine(`${label.padEnd(overviewLabelWidth)}${text}`));
 };
 
-const formatCondensedResources = (
-	diff: RevisionDiff,
+function formatOwnChanges(
+	object: ArrangedDiff,
+	own: readonly LocatedChange[],
 	options: DiffFormatOptions,
-): ReadonlyArray<readonly StyledLine[]> => {
-	const repeated = findRepeatedChanges(diff.objects, ({changes}) => changes, getMetadataChangeKey);
-	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
-	const resources = diff.objects.map(object => {
-		const own = object.changes.filter(change => !collapsed.has(change));
-		if (own.length === 0 && object.errors.length === 0 && object.why === null) {
-			return [];
-		}
+): readonly StyledLine[] {
+	if (own.length === 0 && object.errors.length === 0 && object.why === null) {
+		return [];
+	}
 
-		const changes = own.filter(({path}) => !isCrdSchemaField(getKind(object), path));
-		return [
-			...limitLines(formatObjectDiff({...object, changes}, options), maxLinesPerResource),
-			...(changes.length === own.length
-				? []
-				: [createStyledLine(`    … ${formatCount(own.length - changes.length, 'schema change')}`, 'quiet')]),
-		];
-	});
-	const shared = repeated.map(({resource, changes, count}) => [
-		createStyledLine(`Same change in ${count} resources`, 'strong'),
-		...formatObjectChanges({...resource, changes: changes.slice(0, 1)}, options),
-	]);
-	return [...resources, ...shared];
-};
+	const changes = own.filter(({path}) => !isCrdSchemaField(getDiffKind(object), path));
+	return [
+		...limitLines(formatObjectDiff({...object, changes}, options), maxLinesPerResource),
+		...(changes.length === own.length
+			? []
+			: [createStyledLine(`    … ${formatCount(own.length - changes.length, 'schema change')}`, 'quiet')]),
+	];
+}
+
+/** A repeated change stands where its first resource would. Repeated labels and annotations come last. */
+function formatCondensedResources(
+	unsorted: readonly ArrangedDiff[],
+	options: DiffFormatOptions,
+): ReadonlyArray<readonly StyledLine[]> {
+	const objects = sortByImportance(unsorted);
+	const repeated = findRepeatedChanges(objects, ({changes}) => changes, getRepeatedChangeKey);
+	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
+	const {metadata = [], fields = []} = Object.groupBy(repeated, ({changes}) =>
+		getMetadataChangeKey(changes[0]!) === null ? 'fields' : 'metadata',
+	);
+	const formatGroups = (groups: typeof repeated, isNamed: boolean): ReadonlyArray<readonly StyledLine[]> => {
+		const byResources = Map.groupBy(groups, ({resources}) =>
+			resources.map(item => formatResourceTitle(item)).join(','),
+		);
+		return [...byResources.values()].map(group => {
+			const {resources} = group[0]!;
+			const names = limitItems(
+				resources.map(item => getShortName(item)),
+				maxOverviewItems,
+			).join(', ');
+			const title = `Same ${group.length === 1 ? 'change' : 'changes'} in ${resources.length} resources`;
+			const lines = formatObjectChanges(
+				{...resources[0]!, changes: group.map(({changes}) => changes[0]!)},
+				options,
+			);
+			return [
+				createStyledLine(isNamed ? `${title}: ${names}` : title, 'strong'),
+				...limitLines(lines, maxLinesPerResource),
+			];
+		});
+	};
+
+	const fieldsByFirst = Map.groupBy(fields, ({resources}) => resources[0]);
+	return [
+		...objects.flatMap(object => [
+			...formatGroups(fieldsByFirst.get(object) ?? [], true),
+			formatOwnChanges(
+				object,
+				object.changes.filter(change => !collapsed.has(change)),
+				options,
+			),
+		]),
+		...formatGroups(metadata, false),
+	];
+}
 
 /** Formats a revision diff: an overview and the values, followed by each changed resource. */
-export const formatRevisionDiff = (diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] =>
-	joinLineBlocks([
-		formatOverview(diff, options.condensed === true ? maxOverviewItems : Infinity),
+export function formatRevisionDiff(diff: RevisionDiff, options: DiffFormatOptions): readonly StyledLine[] {
+	if (options.condensed !== true) {
+		return joinLineBlocks([
+			formatOverview(diff, Infinity),
+			...formatValuesDiff(diff, options),
+			...diff.objects
+				.filter(({state, errors}) => state !== 'equal' || errors.length > 0)
+				.map(object => formatObjectDiff(object, options)),
+		]);
+	}
+
+	const objects = diff.summary.complete ? mergeRenames(diff.objects) : diff.objects;
+	const highlights = objects.length < diff.objects.length && {
+		images: findImageChanges(objects),
+		replicas: findReplicaChanges(objects),
+	};
+	return joinLineBlocks([
+		formatOverview({...diff, ...highlights, objects}, maxOverviewItems),
 		...formatValuesDiff(diff, options),
-		...(options.condensed === true
-			? formatCondensedResources(diff, options)
-			: diff.objects
-					.filter(({state, errors}) => state !== 'equal' || errors.length > 0)
-					.map(object => formatObjectDiff(object, options))),
+		...formatCondensedResources(objects, options),
 	]);
+}

@@ -52,6 +52,8 @@ export type AppError = {
 	readonly message: string;
 	/** The suggested next step, if there is one. */
 	readonly hint: string | null;
+	/** The cause alone, if `message` goes on to describe the state that was left. */
+	readonly summary?: string;
 	/** The unredacted error of Helm, if `message` quotes one. */
 	readonly helmError?: string;
 	/** Set if an input exceeds its size limit. */

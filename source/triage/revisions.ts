@@ -1,10 +1,12 @@
 import type {Release} from '../helm/types.ts';
 import {
 	compareManifests,
+	dataLossKinds,
 	resolveManifestObjects,
 	type ManifestChanges,
 	type ManifestObject,
 } from '../manifest/objects.ts';
+import {findRenames, type Rename} from '../manifest/renames.ts';
 import {splitManifest} from '../manifest/split.ts';
 import {getLastRevision, getRevisionsVisibleToHelm, getRollbackTarget} from '../release/history/revisions.ts';
 import {parseDescription} from '../release/history/status.ts';
@@ -164,29 +166,25 @@ export const compareReleaseManifests = (before: Release, after: Release): Manife
 	return changes;
 };
 
-/** Drops the last name segment, a hash or version, so that `web-config-5f7c` and `web-config-9a1b` compare equal. */
-const stripNameSuffix = (name: string): string => name.replace(/-(?:v?\d+(?:[-.]\d+)+|[\da-z]+)$/u, '');
+const renameCache = new WeakMap<ManifestChanges, ReadonlyArray<Rename<ManifestObject>>>();
 
-/** Whether a new resource of the same kind replaces a dropped one, under another name suffix or API group. */
-const isReplaced = (dropped: ManifestObject, created: readonly ManifestObject[]): boolean =>
-	created.some(
-		({kind, name}) =>
-			kind === dropped.kind &&
-			(name === dropped.name ||
-				kind === 'Job' ||
-				// A claim under another name is empty.
-				(kind !== 'PersistentVolumeClaim' &&
-					name.includes('-') &&
-					dropped.name.includes('-') &&
-					stripNameSuffix(name) === stripNameSuffix(dropped.name)) ||
-				(['ConfigMap', 'Secret'].includes(kind) && stripNameSuffix(name) === dropped.name)),
-	);
+export function findRenamedResources(before: Release, after: Release): ReadonlyArray<Rename<ManifestObject>> {
+	const changes = compareReleaseManifests(before, after);
+	const renames = renameCache.get(changes) ?? findRenames(changes.dropped, changes.created);
+	renameCache.set(changes, renames);
+	return renames;
+}
 
-/** Finds resources that the later manifest dropped without a replacement. */
-export const findRemovedResources = (before: Release, after: Release): readonly ManifestObject[] => {
+/** Finds resources that the later manifest dropped without a replacement. A claim under another name is empty. */
+export function findRemovedResources(before: Release, after: Release): readonly ManifestObject[] {
 	const {dropped, created} = compareReleaseManifests(before, after);
-	return dropped.filter(object => !isReplaced(object, created));
-};
+	const renamed = new Set(findRenamedResources(before, after).map(rename => rename.before));
+	// A Job cannot be updated, so charts create a new one for each piece of work.
+	const hasNewJob = created.some(({kind}) => kind === 'Job');
+	return dropped.filter(
+		object => dataLossKinds.has(object.kind) || !(renamed.has(object) || (object.kind === 'Job' && hasNewJob)),
+	);
+}
 
 // Several rules compare the same revisions, and a decoded release is immutable.
 const userValuesComparisonCache = new WeakMap<Release, WeakMap<Release, boolean>>();

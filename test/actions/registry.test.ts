@@ -170,7 +170,7 @@ describe('a newly registered action', () => {
 
 		const {code, stdout} = await cli(session, ...line, ...confirmation);
 		expect(code).toBe(0);
-		expect(stdout).toContain('Annotate revision 1: GO');
+		expect(stdout).toContain('Annotate revision 1');
 		expect(payloads()).not.toEqual(before);
 		expect(memory.files.journalled.slice(-2)).toMatchObject([
 			{action: 'annotate', result: 'succeeded'},
@@ -199,7 +199,7 @@ describe('a newly registered action', () => {
 		ui.press('back');
 		await ui.gone('annotate the revision');
 		ui.type(input);
-		await ui.see('GO', 'annotate');
+		await ui.see('Preflight passed', 'annotate');
 		ui.press('run');
 		ui.type('api\r');
 		await ui.see('Annotated api');

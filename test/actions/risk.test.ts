@@ -81,6 +81,6 @@ describe('the risk of a plan', () => {
 	it.each([['rollback'], ['group', 'rollback']])('is printed above the steps by %s', async (...command) => {
 		const fixture = createActionFixture([first, {...second, status: 'failed', hooks: toHooks('Failed')}]);
 		const {stdout} = await cli([...command, 'web@1', '--dry-run'], fixture);
-		expect(stdout).toMatch(/^Risk +high: Job\/migrate.*^Steps$/msv);
+		expect(stdout).toMatch(/^High risk\..*Job\/migrate.*helm rollback/msv);
 	});
 });

@@ -277,13 +277,13 @@ describe.each(majors)('with Helm %i and the same release in two clusters', major
 		const ui = openInTest(await createRealSession(options), {options, timeoutMs: 60_000});
 		await ui.see(' one ›', '/web');
 		ui.press('rollback');
-		await ui.see('digest');
+		await ui.see('Preflight');
 		ui.type(':ctx\rtwo\r');
 		await ui.see(' two › all namespaces', '/web');
 		ui.type(`/ns:${namespace}\r`);
 		await ui.see('1 of 2');
 		ui.press('rollback');
-		await ui.see('GO', 'r run');
+		await ui.see('Preflight passed', 'r run');
 		ui.press('run');
 		await ui.see('Type the release name');
 		ui.type('web\r');

@@ -69,7 +69,7 @@ describe.runIf(isOwnCluster())('a copy installed from the tarball', () => {
 			await press('killed by the test', 'Enter');
 			await waitFor(/2 History.*Roll back to revision 1/sv);
 			await press('Enter');
-			await waitFor('GO');
+			await waitFor('Preflight passed');
 			await press('r');
 			await waitFor('Type the release name');
 			await press('web', 'Enter');

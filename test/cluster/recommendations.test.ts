@@ -156,7 +156,7 @@ describe.each(majors)('recommendations with Helm %i', major => {
 				expect(await run(...line, '--dry-run')).toMatchObject({
 					stderr: expect.stringContaining('add --apply-crds') as string,
 				});
-				const {stdout} = await run(...line, '--apply-crds', '--dry-run');
+				const {stdout} = await run(...line, '--apply-crds', '--dry-run', '--full');
 				expect(stdout).toContain(`Rule.${trial.namespace}.example.test/main`);
 				expect(stdout).not.toContain('others');
 				expect(await get(`crd/${name}`)).toBe('');

@@ -98,7 +98,7 @@ it.concurrent.each(majors)('rolls back a crashing PostgreSQL and keeps its data 
 		expect(diagnosis).toMatch(/invalid\s+value\s+for\s+parameter\s+"shared_buffers"/v);
 		expect(diagnosis).toMatch(/16MB.*32Mi/sv);
 		await press('Enter');
-		await waitFor('GO');
+		await waitFor('Preflight passed');
 		await press('r');
 		await waitFor('Type the release name');
 		await press('shop', 'Enter');

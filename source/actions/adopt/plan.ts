@@ -239,7 +239,7 @@ const buildAdoptStep = (
 		effect: compact([effect, 'only metadata changes', removedManagers.length > 0 && removal]).join('; '),
 		precondition:
 			'the resource still has the planned UID and field values; otherwise the API server rejects the write',
-		reverse: 'helm-triage undo restores the old values unless a newer revision exists',
+		reverse: 'the undo action restores the old values unless a newer revision exists',
 	});
 };
 

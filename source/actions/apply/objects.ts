@@ -96,7 +96,14 @@ const predictRejection = (object: FieldPredictionInput, context: ApplyContext): 
 
 	const message = predictValidationError(method, write, context);
 	const isCertain = validateImmutableFields(encodeStringData(write.desired), context.live) !== null;
-	return {conflicts, refusal: message === null ? null : {code: isCertain ? 'refused' : 'may-be-refused', message}};
+	if (message === null) {
+		return {conflicts, refusal: null};
+	}
+
+	return {
+		conflicts,
+		refusal: isCertain ? {code: 'refused', message, isImmutable: true} : {code: 'may-be-refused', message},
+	};
 };
 
 const isUnchangedByDryRun = (

@@ -10,7 +10,6 @@ import {toConsequenceBlockers} from '../plan/consequences.ts';
 import {getOwnerName, isDenied, isAbsent} from '../plan/context.ts';
 import type {PlannedObject} from '../plan/types.ts';
 import {getOperation, type ApplyCheck, type ApplyFacts} from '../preflight/apply-facts.ts';
-import {immutableErrorPattern} from '../preflight/dry-run-result.ts';
 import {checkForceConflictsSupported, checkWaitForJobs} from '../preflight/environment.ts';
 import {checkRecordPermission, checkUnownedDeletions, checkResourcesRead} from '../preflight/resources.ts';
 import {predictApplyConsequences} from './consequences.ts';
@@ -91,14 +90,6 @@ const describePartialRollback = (
 	);
 };
 
-const getForceConflictsHint = (facts: ApplyFacts): string =>
-	(facts.helm?.major ?? 0) >= 4 ? ' Plan again with --force-conflicts to see which fields Helm would take over.' : '';
-
-const getRecreateArgument = ({refusal, change, kind, live}: PlannedObject): string | null =>
-	change === 'patch' && immutableErrorPattern.test(refusal?.message ?? '') && !dataLossKinds.has(kind)
-		? `${kind.toLowerCase()}/${getName(live)}`
-		: null;
-
 /** One rejected resource fails the rollback and leaves it partially applied. */
 const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
 	objects.flatMap((object): Blocker[] => {
@@ -106,14 +97,18 @@ const checkRejectedResources: ApplyCheck = (facts, _changes, objects) =>
 			return [];
 		}
 
-		const {code, message} = object.refusal;
-		const recreate = code === 'conflict' ? null : getRecreateArgument(object);
-		const sentences = [
-			`${message.replace(/(?<![!.?])$/u, '.')} ${describePartialRollback(facts, objects, object)}`,
-			code === 'conflict' ? getForceConflictsHint(facts) : '',
-			recreate === null ? '' : ` To delete it and create it again, add --recreate=${recreate}.`,
+		const {code, message, isImmutable = false} = object.refusal;
+		const {address, change, kind, live} = object;
+		const canRecreate = isImmutable && change === 'patch' && !dataLossKinds.has(kind);
+		return [
+			{
+				code,
+				message: `${message.replace(/(?<![!.?])$/u, '.')} ${describePartialRollback(facts, objects, object)}`,
+				object: address,
+				...(code === 'conflict' && (facts.helm?.major ?? 0) >= 4 && {remedy: 'force-conflicts'}),
+				...(canRecreate && {recreate: `${kind.toLowerCase()}/${getName(live)}`}),
+			},
 		];
-		return [{code, message: sentences.join(''), object: object.address, ...(recreate !== null && {recreate})}];
 	});
 
 /** Helm reads each resource with the user's credentials before writing it. */

@@ -51,6 +51,13 @@ export const describeWaitStrategy = (facts: ApplyFacts, objects: readonly Planne
 
 export const checkWaitStrategy: ApplyCheck = (facts, _changes, objects) => {
 	const reason = facts.policy.wait.value === 'watcher' ? describeEarlyFailure(facts, objects) : null;
-	const advice = 'It would then mark the new revision failed. Omit --wait, or pass --wait=legacy.';
-	return reason === null ? [] : [{code: 'pod-stuck', message: `${reason} ${advice}`}];
+	return reason === null
+		? []
+		: [
+				{
+					code: 'pod-stuck',
+					message: `${reason} It would then mark the new revision failed.`,
+					remedy: 'wait-legacy',
+				},
+			];
 };

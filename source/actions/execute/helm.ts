@@ -145,6 +145,7 @@ async function* concludeRun<P extends Plan>(
 		const error: AppError = {
 			code: interrupted ? 'interrupted' : 'action-failed',
 			message: `${interrupted ? 'You interrupted Helm. ' : ''}${facts.join('\n')}`,
+			summary: failure,
 			hint: hasHelmSucceeded
 				? 'Replace them with the delete-pod or restart action.'
 				: evaluator.failureHint(checked),
@@ -232,10 +233,12 @@ export async function* executeHelm<P extends Plan>(
 		return abandonRun(session, plan, problem);
 	}
 
-	const facts = [`Helm was not run. ${problem.message}`, ...(await describeUnfinishedPlan(session, outcome, false))];
+	const cause = `Helm was not run. ${problem.message}`;
+	const facts = [cause, ...(await describeUnfinishedPlan(session, outcome, false))];
 	return abandonRun(session, plan, {
 		code: 'action-failed',
 		message: facts.join('\n'),
+		summary: cause,
 		hint: 'The completed steps stay in effect. Run the same command again to finish, or run triage.',
 	});
 }

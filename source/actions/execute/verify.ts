@@ -6,14 +6,9 @@ import {drainSteps, forwardProgress, type AsyncTask, type ProgressStep} from '..
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {pinRecord} from '../plan/build.ts';
 import {failUnverifiedPlan, planAndRecordReadErrors} from '../plan/read-errors.ts';
+import {formatBlockers} from '../plan/remedy.ts';
 import {diffClusterIdentity, diffPinnedRecords, diffPlans} from '../plan/staleness.ts';
-import {
-	getAcknowledgedCodes,
-	getUnacknowledgedBlockers,
-	type Plan,
-	type PlanBlocker,
-	type PlanTarget,
-} from '../plan/types.ts';
+import {getAcknowledgedCodes, getUnacknowledgedBlockers, type Plan, type PlanTarget} from '../plan/types.ts';
 import type {ObservedRecord} from './concurrent-writes.ts';
 
 const parseStoredRevisionNumber = ({labels, name}: StoredObject): number | null => {
@@ -80,10 +75,6 @@ export type Replan = (session: Session, target: PlanTarget) => AsyncTask<Plan>;
 
 export type ConfirmedPlan<P extends Plan = Plan> = {readonly plan: P; readonly replan: Replan};
 
-/** Adds the resource's name if the message does not already include it. */
-export const formatBlockerWithResource = ({code, message, object}: PlanBlocker): string =>
-	`${code}: ${object === null || message.includes(object) ? '' : `${object}: `}${message}`;
-
 /**
  * Rebuilds the plan from the current cluster state, verifies that it matches the confirmed plan, and returns the new
  * one.
@@ -114,9 +105,5 @@ export async function* revalidatePlan(
 	const blockers = getUnacknowledgedBlockers(fresh.value);
 	return blockers.length === 0
 		? ok(fresh.value)
-		: fail(
-				'plan-stopped',
-				`The ${plan.action} is now blocked: ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`,
-				replanHint,
-			);
+		: fail('plan-stopped', `The ${plan.action} is now blocked: ${formatBlockers(blockers)}`, replanHint);
 }

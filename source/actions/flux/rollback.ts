@@ -30,7 +30,7 @@ export async function addFluxSteps(
 	const subject = formatHelmRelease(helmRelease);
 	const isSuspended = helmRelease.state === 'suspended';
 	if (!suspend && !isSuspended) {
-		const message = `Flux manages this release and would undo the rollback. Add --suspend to suspend ${subject} first.`;
+		const message = `Flux manages this release, and ${subject} would undo the rollback.`;
 		return explainFluxBlocker(plan, message);
 	}
 

@@ -31,7 +31,7 @@ export async function addSuspension<P extends Plan>(
 	}
 
 	if (!suspend) {
-		const message = `Flux manages this release. Add --suspend to suspend ${formatHelmRelease(flux.helmRelease)} until the plan is done.`;
+		const message = `Flux manages this release, and ${formatHelmRelease(flux.helmRelease)} could interfere with the plan.`;
 		return explainFluxBlocker(plan, message);
 	}
 

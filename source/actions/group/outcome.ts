@@ -17,16 +17,11 @@ export const describeMemberPlan = ({skip, from, to}: GroupMember, {action}: Grou
 		: getGroupSupport(action).verb.base;
 };
 
-/** Returns the first line of an error. If it ends with a colon, appends the next line, which is Helm's own message. */
-const summarizeMemberError = (text: string): string => {
-	const [head = '', next] = text.split('\n', 2);
-	return head.endsWith(':') && next !== undefined ? `${head} ${next.trim()}` : head;
-};
-
 /** Returns an unredacted phrase that follows the release name, such as `was rolled back`. */
-export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, action: string): string => {
+export const describeMemberOutcome = ({state, why, problem, outcome}: MemberOutcome, action: string): string => {
 	const {past} = getGroupSupport(action).verb;
 	const {revision = null, comparison, recheck} = outcome ?? {};
+	const cause = (problem?.summary ?? why)?.replaceAll(/\s*\n\s*/gu, ' ');
 	const done = `was ${past}${revision === null ? '' : `, creating revision ${revision}`}`;
 	const sentences = compact([
 		comparison !== undefined && comparison.status !== 'as-planned' && describeComparison(comparison),
@@ -37,10 +32,10 @@ export const describeMemberOutcome = ({state, why, outcome}: MemberOutcome, acti
 		running: outcome === null ? 'is being checked' : `is being ${past}`,
 		done: sentences.length === 0 ? done : `${done}. ${sentences.join(' ')}`,
 		skipped: `was skipped: ${why ?? 'already done'}`,
-		failed: `failed: ${summarizeMemberError(why ?? 'no reason given')}`,
-		moved: `was not run: ${summarizeMemberError(why ?? 'it changed since planning')}`,
+		failed: `failed: ${cause ?? 'no reason given'}`,
+		moved: `was not run: ${cause ?? 'it changed since planning'}`,
 		blocked: `was not run because ${why ?? 'another release failed'}`,
-		'not-run': `was not run: ${summarizeMemberError(why ?? 'the group was stopped')}`,
+		'not-run': `was not run: ${cause ?? 'the group was stopped'}`,
 	}[state];
 };
 

@@ -176,11 +176,12 @@ export function sealPlan<P extends DraftPlan>(plan: P): P & Pick<Plan, 'digest' 
 /** Adds the Secrets and ConfigMaps that are backed up to the title of the backup step. */
 export function nameConfigBackups(plan: Pick<Plan, 'steps' | 'objects' | 'consequences'>): readonly PlanStep[] {
 	const saved = listConfigBackups(plan).map(address => shortenAddress(address));
-	return plan.steps.map(step =>
-		step.id === 'backup' && saved.length > 0
-			? {...step, title: `${step.title}, and ${formatTruncatedList(saved)}`}
-			: step,
-	);
+	return plan.steps.map(step => {
+		const {id, title, baseTitle = title} = step;
+		return id === 'backup' && saved.length > 0
+			? {...step, baseTitle, title: `${baseTitle}, and ${formatTruncatedList(saved)}`}
+			: step;
+	});
 }
 
 export const pinRecord = ({name, uid, resourceVersion}: StoredObject, revision: number | null): PinnedRecord => ({

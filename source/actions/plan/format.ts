@@ -1,4 +1,4 @@
-import {abbreviateChecksums, condensedFormat} from '../../diff/condense.ts';
+import {abbreviateChecksums, abbreviateImage, condensedFormat} from '../../diff/condense.ts';
 import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {createDriftRedactors, type DriftRedactors} from '../../drift/redact.ts';
 import type {PlannedChange} from '../../kubernetes/object-patch.ts';
@@ -6,8 +6,9 @@ import type {Redactor} from '../../redact/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {createFieldChange, readFieldChange, type FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldChanges, realignLists} from '../../shared/diff/fields.ts';
+import {formatFieldPath, isPathPrefix, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
-import type {JsonValue} from '../../shared/json.ts';
+import {asList, type JsonValue} from '../../shared/json.ts';
 import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
 import {type Plan, type PlannedField, type PlannedObject, listPatches} from './types.ts';
 
@@ -72,6 +73,17 @@ export const describeException = ({outcome, taken, owner, before}: PlannedField)
 	return taken ? `taken by force from ${manager}` : ownership;
 };
 
+const containersPath = ['spec', 'template', 'spec', 'containers'];
+
+/** The only container of a workload needs no name. */
+function formatContainerPath({live, wanted}: PlannedObject, path: FieldPath): string {
+	const hasOne = [live, wanted].every(side => asList(lookupField(side, containersPath)?.value).length === 1);
+	const inner = path.slice(containersPath.length + 1);
+	return hasOne && isPathPrefix(containersPath, path) && inner.length > 0
+		? formatFieldPath(inner)
+		: condensedFormat.formatPath(path);
+}
+
 /**
  * Formats fields from their live to their desired values. The full form also says why a field is not updated. The live
  * resource's secrets must already be registered with the redactor.
@@ -96,8 +108,8 @@ export function formatPlannedFields(
 				...[...reasons].map(reason => createStyledLine(`    ${reason}`, 'quiet')),
 			]
 		: formatFieldChanges(
-				changes.map(change => abbreviateChecksums(change)),
-				{redactor, context: 0, ...condensedFormat},
+				changes.map(change => abbreviateImage(abbreviateChecksums(change))),
+				{redactor, context: 0, ...condensedFormat, formatPath: path => formatContainerPath(object, path)},
 			);
 }
 
@@ -133,7 +145,7 @@ const resourceChangeLabels: ReadonlyArray<readonly [PlannedObject['change'], str
 ];
 
 /** Returns one line of resource counts by type of change. */
-export const summarizePlannedResources = (objects: readonly PlannedObject[], withZeros = true): string => {
+export const summarizePlannedResources = (objects: readonly PlannedObject[]): string => {
 	const rejectedCount = objects.filter(({refusal}) => refusal !== null).length;
 	const count = (change: PlannedObject['change']): number =>
 		objects.filter(object => object.refusal === null && object.change === change).length;
@@ -141,7 +153,7 @@ export const summarizePlannedResources = (objects: readonly PlannedObject[], wit
 		...(rejectedCount === 0 ? [] : [`${rejectedCount} rejected`]),
 		...resourceChangeLabels
 			.map(([change, label]) => ({number: count(change), label}))
-			.filter(({number, label}) => number > 0 || (withZeros && ['deleted', 'created', 'changed'].includes(label)))
+			.filter(({number, label}) => number > 0 || ['deleted', 'created', 'changed'].includes(label))
 			.map(({number, label}) => `${number} ${label}`),
 	].join(', ');
 };

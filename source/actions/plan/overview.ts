@@ -3,6 +3,7 @@ import {
 	formatImageChange,
 	getMetadataChangeKey,
 	isCrdSchemaField,
+	isVersionLabel,
 	limitItems,
 	shortenAddress,
 	toOverviewRows,
@@ -10,6 +11,7 @@ import {
 } from '../../diff/condense.ts';
 import {listWorkloadImages} from '../../kubernetes/workloads.ts';
 import type {Redactor} from '../../redact/types.ts';
+import {compact} from '../../shared/compact.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldChanges} from '../../shared/diff/fields.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
@@ -17,10 +19,10 @@ import {formatCount} from '../../shared/format.ts';
 import {createStyledLine, type StyledLine} from '../../shared/styled-line.ts';
 import {describeException, formatPlanDiffs, formatPlannedFields, type PlanDiffs} from './format.ts';
 import {formatHookLabel, isAwaitedHook} from './hooks.ts';
-import {isPodDeletion} from './pod-steps.ts';
 import type {Plan, PlannedField, PlannedObject, PlannedRollout, PlannedValue} from './types.ts';
 
 const maxOverviewItems = 4;
+const maxListedDeletions = 12;
 
 const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): readonly string[] => {
 	if (!['patch', 'create', 'recreate'].includes(change) || kind === 'Secret' || kind === 'ConfigMap') {
@@ -42,9 +44,13 @@ const listImageChanges = ({kind, change, fields, live, wanted}: PlannedObject): 
 };
 
 /** Says "nothing" only if everything was checked and neither data nor a release record is lost. */
-function describeDeletions({objects, steps, prunes, consequences = []}: Plan, resources: readonly string[]): string {
+function describeDeletions(
+	{objects, steps, prunes, verdict, consequences = []}: Plan,
+	resources: readonly string[],
+): string {
 	const isUncertain =
 		steps.length === 0 ||
+		(verdict === 'stop' && objects.length === 0) ||
 		objects.some(({change}) => change === 'unknown') ||
 		consequences.some(({impact}) => impact === 'unknown');
 	const removedKeys = objects.flatMap(({kind, fields}) =>
@@ -67,66 +73,64 @@ function describeDeletions({objects, steps, prunes, consequences = []}: Plan, re
 	return isUncertain ? 'not fully checked' : losesData ? 'no resource, but data may be lost' : 'nothing';
 }
 
+const strategyLabels: Readonly<Record<PlannedRollout['strategy'], string>> = {
+	rolling: 'in a rolling update',
+	recreate: 'all at once',
+	delete: 'by deletion',
+};
+
 const describeRollouts = (rollouts: readonly PlannedRollout[]): readonly string[] =>
 	rollouts.flatMap(({workload: {kind, name}, pods, keptPods = 0, strategy}) => {
 		const kept = `${formatCount(keptPods, 'pod')} ${keptPods === 1 ? 'keeps' : 'keep'} running`;
 		if (pods === 0) {
-			return keptPods === 0 ? [] : [`none in ${kind}/${name} (${kept})`];
+			return keptPods === 0 ? [] : [`no pod of ${kind}/${name}; ${kept}`];
 		}
 
-		return [`${kind}/${name} (${formatCount(pods, 'pod')}, ${strategy}${keptPods === 0 ? '' : `; ${kept}`})`];
+		const replaced = `${formatCount(pods, 'pod')} of ${kind}/${name}, ${strategyLabels[strategy]}`;
+		return [keptPods === 0 ? replaced : `${replaced}; ${kept}`];
 	});
 
-/** The level, then each reason. */
-function describeRisk({risk}: Plan): readonly string[] {
-	if (risk === undefined) {
-		return [];
-	}
-
-	const [first, ...others] = risk.reasons.map(({message}) => message);
-	return [first === undefined ? risk.level : `${risk.level}: ${first}`, ...others];
+/** What holds data comes first. */
+function listDeletions({objects, steps, consequences = []}: Plan): readonly string[] {
+	const recreated = new Set(objects.filter(({change}) => change === 'recreate').map(({address}) => address));
+	const addresses = new Set([
+		...consequences.filter(({isDeleted}) => isDeleted).map(({object}) => object),
+		...objects.filter(({change}) => change === 'delete').map(({address}) => address),
+		...recreated,
+		...steps.flatMap(({patch}) => (patch?.operation === 'delete' ? [patch.object] : [])),
+	]);
+	return [...addresses].map(address => shortenAddress(address) + (recreated.has(address) ? ' (created again)' : ''));
 }
 
-/** Lists what to know before confirming a plan, most dangerous first. */
+/** Lists what to know before confirming a plan, most dangerous first. Warnings are never left out. */
 export const buildPlanOverview = (plan: Plan, isFull = false): readonly OverviewRow[] => {
-	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = [], consequences = []} = plan;
-	const limit = (items: readonly string[]): readonly string[] =>
-		isFull ? items : limitItems(items, maxOverviewItems);
-	const join = (items: readonly string[], fallback = ''): readonly string[] => [
-		items.length === 0 ? fallback : limit(items).join(', '),
+	const {objects, steps, hooks, policy, chart, rollouts = [], warnings = []} = plan;
+	const limit = (items: readonly string[], count = maxOverviewItems): readonly string[] =>
+		isFull ? items : limitItems(items, count);
+	const deletions = limit(listDeletions(plan), maxListedDeletions);
+	const effects = [
+		...warnings.map(text => ({label: 'Warning', text})),
+		...toOverviewRows('Replaces', limit(describeRollouts(rollouts))),
 	];
-	const listResources = (expected: PlannedObject['change']): readonly string[] =>
-		objects.filter(({change}) => change === expected).map(({kind, name}) => `${kind}/${name}`);
-	const warningRows = [
-		...toOverviewRows('Risk', describeRisk(plan)),
-		...limit(warnings).map(text => ({label: 'Warning', text})),
-	];
-	const restartRows = toOverviewRows('Restarts', join(describeRollouts(rollouts)));
+	// What a controller does after a direct write is not predicted, so these plans cannot promise "nothing".
 	if (policy === null || (plan.values !== undefined && steps.length === 0)) {
-		return objects.length === 0 ? warningRows : [...warningRows, ...restartRows];
+		return [...effects, ...toOverviewRows('Deletes', [deletions.join(', ')])];
 	}
 
-	const pods = steps.flatMap(({patch}) => (isPodDeletion(patch) ? [`Pod/${patch.target.name}`] : []));
 	const jobsFirst = hooks.toSorted((a, b) => Number(isAwaitedHook(b.hook)) - Number(isAwaitedHook(a.hook)));
-	const hookLabels = (isFull ? hooks : jobsFirst).map(run => formatHookLabel(run));
-	const lost = consequences.filter(({isDeleted}) => isDeleted).map(({object}) => object);
-	const deleted = [
-		...new Set([...lost, ...objects.filter(({change}) => change === 'delete').map(({address}) => address)]),
-	];
+	const kept = objects.filter(({change}) => change === 'keep').map(({kind, name}) => `${kind}/${name}`);
+	const images = isFull ? [...new Set(objects.flatMap(object => listImageChanges(object)))] : [];
 	return [
-		...warningRows,
-		...toOverviewRows('Deletes', [
-			describeDeletions(plan, limit([...deleted.map(address => shortenAddress(address)), ...pods])),
-		]),
-		...toOverviewRows('Keeps', join(listResources('keep'))),
+		...effects,
+		...toOverviewRows('Deletes', [describeDeletions(plan, deletions)]),
+		...toOverviewRows('Keeps', [limit(kept).join(', ')]),
+		...toOverviewRows('Hooks', limit((isFull ? hooks : jobsFirst).map(run => formatHookLabel(run)))),
 		...toOverviewRows(
 			'Chart',
 			chart === undefined || chart.from === chart.to ? [] : [`${chart.from} → ${chart.to}`],
 		),
-		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : []),
-		...toOverviewRows('Images', limit([...new Set(objects.flatMap(object => listImageChanges(object)))])),
-		...restartRows,
-		...toOverviewRows('Hooks', join(hookLabels, 'none')),
+		...toOverviewRows('Values', isFull && plan.values?.length === 0 ? ['unchanged'] : []),
+		...toOverviewRows('Images', images),
 	];
 };
 
@@ -135,6 +139,8 @@ type CondensedChanges = {
 	readonly resources: ReadonlyArray<{readonly address: string; readonly lines: readonly StyledLine[]}>;
 	/** Labels and annotations that change in the same way on `count` resources. */
 	readonly repeated: ReadonlyArray<{readonly count: number; readonly lines: readonly StyledLine[]}>;
+	/** How many resources get a new chart or app version label, and how many of them change in no other way. */
+	readonly versionLabels: {readonly count: number; readonly only: number};
 };
 
 /** A checksum annotation only shows that something else changed. */
@@ -142,9 +148,9 @@ export const isChecksum = ({path, before, after}: FieldChange): boolean =>
 	path.includes('annotations') &&
 	(/checksum|hash/iu.test(formatFieldPath(path)) || /^"[\da-f]{32,}"$/u.test(JSON.stringify(after ?? before)));
 
-/** Images follow the other spec fields, because the overview already lists them. */
+/** What will not simply be updated comes first, then the image, the rest of the spec and the metadata. */
 const rankField = (field: PlannedField): number => {
-	const rank = field.path.includes('metadata') ? 2 : Number(field.path.at(-1) === 'image');
+	const rank = field.path.includes('metadata') ? 2 : Number(field.path.at(-1) !== 'image');
 	return isChecksum(field) ? 6 : rank + (describeException(field) === null ? 3 : 0);
 };
 
@@ -161,36 +167,65 @@ const rankResource = ({refusal, change, fields, kind, wanted}: PlannedObject): n
 		true,
 	].indexOf(true);
 
-/** Collapses repeated labels and CRD schemas. */
+/** Checksums and CRD schemas are only counted. */
+function condenseFields(
+	object: PlannedObject,
+	fields: readonly PlannedField[],
+	redactor: Redactor,
+): readonly StyledLine[] {
+	const classify = (field: PlannedField) => {
+		if (isCrdSchemaField(object.kind, field.path)) {
+			return 'schema';
+		}
+
+		return isChecksum(field) && describeException(field) === null ? 'checksums' : 'listed';
+	};
+
+	const {listed = [], schema = [], checksums = []} = Object.groupBy(fields, classify);
+	const sorted = listed.toSorted((a, b) => rankField(a) - rankField(b));
+	const counts = compact([
+		schema.length > 0 && formatCount(schema.length, 'schema change'),
+		checksums.length > 0 && formatCount(checksums.length, 'checksum annotation'),
+	]);
+	return [
+		...formatPlannedFields(object, sorted, redactor, false),
+		...counts.map(text => createStyledLine(`    ${text}`, 'quiet')),
+	];
+}
+
+/** Collapses repeated labels, checksums and CRD schemas. */
 export const condensePlanChanges = ({objects}: Pick<Plan, 'objects'>, redactor: Redactor): CondensedChanges => {
+	const isVersionChange = (field: PlannedField): boolean =>
+		describeException(field) === null && isVersionLabel(field);
+	const relabeled = objects.filter(({fields}) => fields.some(field => isVersionChange(field)));
 	const repeated = findRepeatedChanges(
 		objects,
-		({fields}) => fields,
+		({fields}) => fields.filter(field => !isVersionChange(field)),
 		field => (describeException(field) === null ? getMetadataChangeKey(field) : null),
 	);
 	const collapsed = new Set(repeated.flatMap(({changes}) => changes));
 	const resources = objects
 		.toSorted((a, b) => rankResource(a) - rankResource(b))
 		.flatMap(object => {
-			const own = object.fields.filter(field => !collapsed.has(field));
-			if (own.length === 0 && (object.change === 'same' || object.fields.length > 0)) {
+			const own = object.fields.filter(field => !collapsed.has(field) && !isVersionChange(field));
+			const isFolded = object.change === 'same' || (object.change === 'patch' && object.fields.length > 0);
+			if (own.length === 0 && object.refusal === null && isFolded) {
 				return [];
 			}
 
-			const listed = own.filter(({path}) => !isCrdSchemaField(object.kind, path));
-			const sorted = listed.toSorted((a, b) => rankField(a) - rankField(b));
-			const schemaChanges = createStyledLine(
-				`    … ${formatCount(own.length - listed.length, 'schema change')}`,
-				'quiet',
-			);
-			const lines = formatPlannedFields(object, sorted, redactor, false);
-			return [{address: object.address, lines: listed.length === own.length ? lines : [...lines, schemaChanges]}];
+			return [{address: object.address, lines: condenseFields(object, own, redactor)}];
 		});
 	return {
 		resources,
-		repeated: repeated.map(({resource, changes, count}) => ({
-			count,
-			lines: formatPlannedFields(resource, changes.slice(0, 1), redactor, false),
+		versionLabels: {
+			count: relabeled.length,
+			only: relabeled.filter(
+				({change, fields}) => change === 'patch' && fields.every(field => isVersionChange(field)),
+			).length,
+		},
+		repeated: repeated.map(({resources: sharing, changes}) => ({
+			count: sharing.length,
+			lines: formatPlannedFields(sharing[0]!, changes.slice(0, 1), redactor, false),
 		})),
 	};
 };

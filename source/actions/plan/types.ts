@@ -15,6 +15,9 @@ import type {AppError} from '../../shared/result.ts';
 import type {Risk} from '../../triage/types.ts';
 import type {HookRun} from './hooks.ts';
 
+/** A change to the request that gets past a blocker. Each front end words it with its own flag or key. */
+export type Remedy = 'client-dead' | 'force-conflicts' | 'no-hooks' | 'suspend' | 'wait-legacy' | 'wait-ordered';
+
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type PlanBlocker = {
 	readonly code: string;
@@ -27,12 +30,15 @@ export type PlanBlocker = {
 	readonly subcode?: 'permission' | 'recreation';
 	/** The argument of `--recreate` that removes this blocker. */
 	readonly recreate?: string;
+	readonly remedy?: Remedy;
 };
 
 export type PlanStep = {
 	/** `run` invokes Helm, and `write` calls the Kubernetes API directly. */
 	readonly id: 'backup' | 'run' | 'write' | 'check' | 'watch';
 	readonly title: string;
+	/** For a backup step, the title without the resources that it names. */
+	readonly baseTitle?: string;
 	/** The program and its exact arguments. Null if the step runs no program. */
 	readonly command: readonly string[] | null;
 	/** Set only for `write` steps. */
@@ -65,6 +71,8 @@ export type PlannedField = FieldChange & {
 export type ResourceRejection = {
 	readonly code: 'conflict' | 'refused' | 'may-be-refused' | 'may-not-write';
 	readonly message: string;
+	/** Set if the write changes an immutable field, so that only a new resource can have the value. */
+	readonly isImmutable?: true;
 };
 
 export type PlannedObject = ObjectName & {
@@ -172,6 +180,8 @@ export type Plan = {
 	/** The resolved Helm settings and their sources. Null if the action does not run Helm. */
 	readonly policy: Policy | null;
 	readonly notes: readonly string[];
+	/** Notes that say how the action always works. Only the full view shows them. */
+	readonly standardNotes?: readonly string[];
 	/** Effects that do not block the plan but are shown before everything else. */
 	readonly warnings?: readonly string[];
 	/** What the plan destroys, including through controllers. Each is also a blocker or a warning. */

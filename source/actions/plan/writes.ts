@@ -232,5 +232,5 @@ export const createWriteStep = (patch: PlannedPatch, {title, effect, ...descript
 		'the record still has the planned UID and resourceVersion; otherwise the API server rejects the write',
 	reverse:
 		description.reverse ??
-		'helm-triage undo restores the record from the backup unless the release has changed since',
+		'the undo action restores the record from the backup unless the release has changed since',
 });

@@ -22,7 +22,7 @@ export type DryRunResult =
 export type LiveHookResource = {readonly live: MaybeKnown<JsonValue>; readonly dryRunResult: DryRunResult | null};
 
 /** API server errors about immutable fields, which apply to every apply method. */
-export const immutableErrorPattern =
+const immutableErrorPattern =
 	/field is immutable|is immutable (?:after|when)|may not be changed|updates to .* are forbidden|can not be less than|can't be changed|cannot be changed|immutable field/iu;
 
 /** Admission sees the resulting resource, whichever request produced it and whatever status it answers with. */
@@ -48,6 +48,7 @@ export const inferRejectionFromDryRun = (
 	const rejection: ResourceRejection = {
 		code: 'refused',
 		message: `The API server rejected the dry run: ${shortenRejectedValues(message)}`,
+		...(immutableErrorPattern.test(message) && {isImmutable: true}),
 	};
 	if (method === 'csa' && code !== 'dry-run-forbidden' && admissionErrorPattern.test(message)) {
 		// A webhook that cannot be called may be repaired by this very operation, before Helm reaches the resource.

@@ -38,8 +38,8 @@ export const checkActiveLock = ({lock, clientDead}: Pick<ApplyFacts, 'lock' | 'c
 			code: 'lock-not-stale',
 			message:
 				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
-				lock.reasons.map(reason => ` ${reason}`).join('') +
-				(lock.explainsOverride ? '' : ' If you know that the client has stopped, pass --client-dead REASON.'),
+				lock.reasons.map(reason => ` ${reason}`).join(''),
+			...(lock.explainsOverride !== true && {remedy: 'client-dead'}),
 		},
 	];
 };
@@ -161,7 +161,7 @@ export const checkHelmSupported = ({helm, helmProblem: helmError, backend}: Helm
 	const message =
 		`This is Helm ${helm.version}. helm-triage supports Helm 3.14 or newer and Helm 4, so the plan may not ` +
 		'match what this version does. ' +
-		`Choose another Helm with --helm PATH${isFatal ? '' : ', or continue with --acknowledge helm-unsupported'}.`;
+		'Choose another Helm with --helm PATH.';
 	return helm.supported ? [] : [{code: 'helm-unsupported', message, object: helm.path, isFatal}];
 };
 

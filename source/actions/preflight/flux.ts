@@ -34,7 +34,8 @@ export const checkRunningAttempt = (facts: Facts, flux: FluxFacts): readonly Blo
 					code: 'lock-not-stale',
 					message:
 						`helm-controller may still be running revision ${facts.lock.revision}: the timeout of the ` +
-						'HelmRelease has not passed. If you know that it has stopped, pass --client-dead REASON.',
+						'HelmRelease has not passed.',
+					remedy: 'client-dead',
 				},
 			]
 		: [];
@@ -52,10 +53,10 @@ export function takesOnlyFluxFields({objects}: Plan): boolean {
 	return taken.length > 0 && taken.every(({owner}) => owner?.manager === 'helm-controller');
 }
 
-/** Replaces the message of the blocker about Flux with one that says how this action gets past it. */
+/** Replaces the message of the blocker about Flux with one that suspending the HelmRelease resolves. */
 export const explainFluxBlocker = <P extends Plan>(plan: P, message: string): P => ({
 	...plan,
-	reasons: plan.reasons.map(reason => (isFluxBlocker(reason) ? {...reason, message} : reason)),
+	reasons: plan.reasons.map(reason => (isFluxBlocker(reason) ? {...reason, message, remedy: 'suspend'} : reason)),
 });
 
 export const replaceFluxBlocker = (

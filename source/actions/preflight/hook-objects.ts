@@ -61,13 +61,13 @@ const getRollbackHookExecution = (facts: ApplyFacts): HookExecution => ({
 			: 'release stays pending-rollback'),
 });
 
-const leftoverHookHint = 'Once the old hook has finished, save its logs and delete it, or skip hooks with --no-hooks.';
+const leftoverHookHint = 'Once the old hook has finished, save its logs and delete it.';
 
 /** Builds the blockers about one hook. Each `effect` continues a sentence that begins with the hook's name. */
 function createHookBlockers(retained: RetainedHook, {leaves}: HookExecution) {
 	const subject = `Hook ${formatHookLabel(retained)}`;
 	const block = (code: BlockerCode, message: string): readonly Blocker[] => [
-		{code, message: `${message} ${leftoverHookHint}`, object: retained.object.address},
+		{code, message: `${message} ${leftoverHookHint}`, object: retained.object.address, remedy: 'no-hooks'},
 	];
 	return {
 		policy: `delete policy ${retained.hook.deletePolicies.join(', ')}`,

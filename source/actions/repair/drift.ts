@@ -83,7 +83,7 @@ function planRevert(
 				effect: 'sets these fields to their values in the manifest; other fields do not change',
 				precondition,
 				reverse: isConfig(resource)
-					? 'helm-triage undo restores the edit'
+					? 'the undo action restores the edit'
 					: 'repeat the edit; the backup has the edited resource',
 			},
 		),

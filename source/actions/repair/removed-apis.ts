@@ -331,7 +331,7 @@ const planNewRevisionMigration = (repair: RepairFacts): PlannedRepair => {
 							title: `create revision ${newRevision} from revision ${source.revision} with supported API versions`,
 							effect: `the next upgrade starts from revision ${newRevision}; live resources do not change`,
 							precondition: 'the revision number is unused; otherwise the API server rejects the write',
-							reverse: 'helm-triage undo deletes it unless the release has changed since',
+							reverse: 'the undo action deletes it unless the release has changed since',
 						}),
 						...listDeployedRecords(facts).map(old =>
 							createSupersedeStep(old, formatRepairRecordLabel(old), supersedeEffect),

@@ -19,21 +19,44 @@ const formatChart = ({history}: ApplyFacts, revision: number | null): string => 
  * Describes the apply method and whether it differs from the latest revision's. See `getUpgradeServerSideValue` and
  * `performRollback` in Helm 4.3.1; verified on Helm 3 and 4.
  */
-const describeApplyMethod = (facts: ApplyFacts): string => {
+const describeApplyMethod = (facts: ApplyFacts): string =>
+	getApplyMethod(facts) === 'ssa'
+		? 'Helm uses server-side apply and fails with a conflict if another field manager has changed a manifest field.'
+		: 'Helm uses client-side apply and reverts outside changes to manifest fields; ' +
+			'for custom resources it sends only the differences between the two revisions.';
+
+function describeMethodChange(facts: ApplyFacts): readonly string[] {
 	const {history, to} = facts;
-	const method = getApplyMethod(facts);
 	const last = findStoredRevision(history, history.helmView.last)?.applyMethod ?? null;
-	const effect =
-		method === 'ssa'
-			? 'Helm uses server-side apply and fails with a conflict if another field manager has changed a manifest field'
-			: 'Helm uses client-side apply and reverts outside changes to manifest fields; ' +
-				'for custom resources it sends only the differences between the two revisions';
 	const before = last === 'ssa' ? 'ssa' : 'csa';
-	return before === method || last === null
-		? `${effect}.`
-		: `${effect}. The latest revision was applied ${before === 'ssa' ? 'server-side' : 'client-side'}; ` +
-				`this rollback and the next upgrade use the apply method of revision ${to}.`;
-};
+	return before === getApplyMethod(facts) || last === null
+		? []
+		: [
+				`The latest revision was applied ${before === 'ssa' ? 'server-side' : 'client-side'}; ` +
+					`this rollback and the next upgrade use the apply method of revision ${to}.`,
+			];
+}
+
+const maxSkippedRevisions = 5;
+
+function describeSkippedRevisions({recommendation}: ApplyFacts): readonly string[] {
+	const skipped = (recommendation?.passedOver ?? []).map(({revision, why}) => `revision ${revision} (${why})`);
+	const rest = skipped.length > maxSkippedRevisions ? ' and older ones' : '';
+	return skipped.length === 0 ? [] : [`Skipped: ${skipped.slice(0, maxSkippedRevisions).join(', ')}${rest}.`];
+}
+
+const updatesResources = ({same, changed}: ManifestChanges): boolean => same.length + changed.length > 0;
+
+function buildStandardNotes(facts: ApplyFacts, changes: ManifestChanges): readonly string[] {
+	const {history, lock, recommendation, to} = facts;
+	return compact([
+		recommendation !== null && `Revision ${to} was chosen: ${recommendation.why}.`,
+		lock !== null &&
+			lock.revision === history.helmView.last &&
+			`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`,
+		updatesResources(changes) && describeApplyMethod(facts),
+	]);
+}
 
 const describeOfflineLimits = (live: ApplyFacts['live']): string =>
 	live.values().some(({known}) => known)
@@ -48,26 +71,14 @@ const buildRollbackNotes = (
 	objects: readonly PlannedObject[],
 	images: readonly PlannedImage[],
 ): readonly string[] => {
-	const {history, lock, served, live, to} = facts;
+	const {history, served, live, to} = facts;
 	const skipped = history.revisions.filter(({record}) => record.decoded !== null && !record.decoded.ok);
 	const deployed = history.anomalies.find(({code}) => code === 'several-deployed');
 	const last = findStoredRevision(history, history.helmView.last);
 	const generated = facts.target.filter(({name, generateName}) => name === null && generateName !== null);
-	const {recommendation} = facts;
 	return compact([
-		recommendation !== null &&
-			`Revision ${to} was chosen: ${recommendation.why}.${
-				recommendation.passedOver.length === 0
-					? ''
-					: ` Skipped: ${recommendation.passedOver
-							.slice(0, 5)
-							.map(({revision, why}) => `revision ${revision} (${why})`)
-							.join(', ')}${recommendation.passedOver.length > 5 ? ' and older ones' : ''}.`
-			}`,
+		...describeSkippedRevisions(facts),
 		...buildClientDeadNotes(facts),
-		lock !== null &&
-			lock.revision === history.helmView.last &&
-			`Revision ${lock.revision} keeps its status permanently; the new revision clears the lock.`,
 		deployed !== undefined &&
 			`Revisions ${deployed.revisions.join(' and ')} are both marked deployed; Helm marks all of them superseded.`,
 		last?.status === 'uninstalled' &&
@@ -79,7 +90,7 @@ const buildRollbackNotes = (
 		generated.length > 0 &&
 			`${generated.length === 1 ? 'One resource uses' : `${generated.length} resources use`} ` +
 				'generateName and will be created again on every rollback.',
-		changes.same.length + changes.changed.length > 0 && describeApplyMethod(facts),
+		...(updatesResources(changes) ? describeMethodChange(facts) : []),
 		...buildApplyNotes(facts, objects, images),
 		!served.known && describeOfflineLimits(live),
 	]);
@@ -117,6 +128,7 @@ export function assembleRollbackPlan(
 		warnings: pods.warnings,
 		chart: {from: formatChart(facts, shared.from), to: formatChart(facts, to)},
 		notes: buildRollbackNotes(facts, changes, objects, shared.images),
+		standardNotes: buildStandardNotes(facts, changes),
 	});
 	const resolvedRequest = {...facts.request, to, flags: getPolicyFlags(policy)};
 	return {...plan, to, policy, resolvedRequest, skippedDryRuns: describeSkippedDryRuns(facts)};

@@ -54,8 +54,8 @@ const checkFailedRollbackHooks: ApplyCheck = ({history, to, policy}) => {
 		? checkFailedHooks(
 				listHooksForEvents(last.record.decoded?.release ?? null, ['pre-rollback', 'post-rollback']),
 				`rollback to revision ${to}`,
-				'If it fails, the release stays pending-rollback. Use --no-hooks to skip hooks.',
-			)
+				'If it fails, the release stays pending-rollback.',
+			).map(blocker => ({...blocker, remedy: 'no-hooks'}))
 		: [];
 };
 

@@ -89,7 +89,7 @@ export function planConfigUndo(
 				? 'restores the data, labels and annotations from the backup, with a new UID and no owner'
 				: 'restores these keys from the backup; other keys do not change',
 		precondition: 'the resource is unchanged since planning; otherwise the API server rejects the write',
-		reverse: live === null ? 'delete the resource' : 'helm-triage undo restores the current values',
+		reverse: live === null ? 'delete the resource' : 'the undo action restores the current values',
 	});
 	return {
 		relation: 'as-left',

@@ -35,10 +35,10 @@ const describeHistoryRetention = (facts: UninstallFacts): string => {
 	const {keepHistory, history} = facts;
 	const last = history.helmView.last ?? '?';
 	return keepHistory
-		? `--keep-history keeps the release records and marks revision ${last} uninstalled. ` +
+		? `The release records are kept, and revision ${last} is marked uninstalled. ` +
 				'Rolling back to it recreates the resources. Until then, the name stays in use and upgrades fail.'
 		: 'The release records are backed up and deleted, which frees the release name. ' +
-				'helm-triage undo restores them unless the name has been reused. Pass --keep-history to keep them.';
+				'The undo action restores them unless the name has been reused.';
 };
 
 /** Hook resources are not part of the manifest, so only their delete policies remove them. */
@@ -65,7 +65,7 @@ const describeSkippedHooks = (facts: UninstallFacts): readonly string[] => {
 	const names = facts.hooks.filter(({hook}) => isUninstallHook(hook)).map(({hook}) => `${hook.kind}/${hook.name}`);
 	return facts.policy.noHooks.value && names.length > 0 && !isAlreadyUninstalled(facts)
 		? [
-				`Skipped by --no-hooks: ${formatTruncatedList([...new Set(names)])}. ` +
+				`Skipped hooks: ${formatTruncatedList([...new Set(names)])}. ` +
 					`Any backup or cleanup that ${names.length === 1 ? 'it performs' : 'they perform'} will not ` +
 					'happen.',
 			]
@@ -83,7 +83,6 @@ function buildUninstallNotes(facts: UninstallFacts, objects: readonly PlannedObj
 	const leavesOrphans =
 		last !== undefined && deployed !== null && deployed !== last.revision && last.status !== 'uninstalling';
 	return compact([
-		describeHistoryRetention(facts),
 		leavesOrphans &&
 			`Helm deletes the resources of revision ${last.revision}, the latest (${last.status ?? 'no status'}). ` +
 				`Resources that are only in deployed revision ${deployed} are orphaned.`,
@@ -130,7 +129,7 @@ const describeUninstallRecovery = ({keepHistory, history}: UninstallFacts): stri
 	const to = history.helmView.last ?? '?';
 	return keepHistory
 		? `roll back to revision ${to} to recreate the resources; data in deleted PVCs is not recovered`
-		: `restore the release records with helm-triage undo, then roll back to revision ${to} to recreate the ` +
+		: `restore the release records with the undo action, then roll back to revision ${to} to recreate the ` +
 				'resources; data in deleted PVCs is not recovered';
 };
 
@@ -177,6 +176,7 @@ export const buildUninstallPlan = (facts: UninstallFacts): UninstallPlan => {
 					.filter(({record}) => record.decoded?.ok !== false)
 					.map(({record, revision, status}) => ({name: record.object.name, revision, status})),
 		notes: buildUninstallNotes(facts, objects),
+		standardNotes: [describeHistoryRetention(facts)],
 	});
 	return {...plan, to: null, policy, keepHistory};
 };

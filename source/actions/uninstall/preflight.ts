@@ -67,7 +67,8 @@ const checkAlreadyUninstalled = (facts: UninstallFacts): readonly Blocker[] =>
 		? [
 				{
 					code: 'already-uninstalled',
-					message: 'The release is already uninstalled. Omit --keep-history to delete its remaining records.',
+					message:
+						'The release is already uninstalled. To delete its remaining records, do not keep the history.',
 				},
 			]
 		: [];
@@ -119,7 +120,7 @@ const listUninstallManifests = (facts: UninstallFacts): readonly ManifestGroup[]
 			where: 'a hook',
 			revision,
 			documents: facts.hooks.flatMap(({hook, documents}) => (isUninstallHook(hook) ? documents : [])),
-			effect: 'Helm would fail before deleting anything; use --no-hooks to skip hooks',
+			effect: 'Helm would fail before deleting anything, unless hooks are skipped',
 		},
 	]);
 };

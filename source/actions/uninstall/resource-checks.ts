@@ -83,8 +83,8 @@ export const checkUninstallPermissions = (
 			.filter(({address, verb}) => address !== null && verb === 'create' && !manifestAddresses.has(address))
 			.map(({address}): Blocker => ({
 				code: 'may-not-write',
-				message:
-					'You lack permission to create this hook resource, so the uninstall would fail. Use --no-hooks to skip hooks.',
+				message: 'You lack permission to create this hook resource, so the uninstall would fail.',
+				remedy: 'no-hooks',
 				object: address,
 			})),
 	];
@@ -99,7 +99,8 @@ export const checkTerminatingNamespace = (facts: UninstallFacts): readonly Block
 					code: 'namespace-leaving',
 					message:
 						`Namespace ${facts.cluster.namespace} has been terminating since ${deletion.since}, so ` +
-						'Helm cannot create the uninstall hooks and would fail. Use --no-hooks to skip them.',
+						'Helm cannot create the uninstall hooks and would fail.',
+					remedy: 'no-hooks',
 					object: `Namespace/${facts.cluster.namespace}`,
 				},
 			]

@@ -18,7 +18,8 @@ import {
 	type HelmResultEvaluator,
 } from '../execute/helm-outcome.ts';
 import {executeHelm, type HelmRunSteps} from '../execute/helm.ts';
-import {formatBlockerWithResource, type Replan} from '../execute/verify.ts';
+import type {Replan} from '../execute/verify.ts';
+import {formatBlockers} from '../plan/remedy.ts';
 import {quoteTriageCommand, quoteTriageSuggestion} from '../plan/commands.ts';
 import {getAcknowledgedCodes, getUnacknowledgedBlockers, type RollbackPlan} from '../plan/types.ts';
 import {readRevisionResources} from '../preflight/collect.ts';
@@ -183,10 +184,7 @@ async function* recover(session: Session, plan: UpgradePlan, signal: AbortSignal
 
 	const blockers = getUnacknowledgedBlockers(planned.value);
 	if (blockers.length > 0) {
-		return fail(
-			'plan-stopped',
-			`It is blocked by ${blockers.map(blocker => formatBlockerWithResource(blocker)).join(' ')}`,
-		);
+		return fail('plan-stopped', `It is blocked by ${formatBlockers(blockers)}`);
 	}
 
 	return yield* planned.value.action === 'rollback'

@@ -229,13 +229,13 @@ export const assembleUpgradePlan = (
 		notes:
 			release === null
 				? ['The chart was not rendered, so there is no preview.']
-				: [
-						`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
-							'VALUES is a private file with ' +
-							(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
-						...preparations.flatMap(({notes}) => notes),
-						...buildApplyNotes(facts, objects, shared.images),
-					],
+				: [...preparations.flatMap(({notes}) => notes), ...buildApplyNotes(facts, objects, shared.images)],
+		standardNotes: compact([
+			release !== null &&
+				`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
+					'VALUES is a private file with ' +
+					(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
+		]),
 	});
 	return {
 		...plan,

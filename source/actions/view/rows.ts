@@ -1,166 +1,50 @@
 /** The content of a plan, in display order. The CLI prints these rows, and the UI makes them selectable. */
-import {limitItems, limitLines, shortenAddress} from '../../diff/condense.ts';
-import type {PlannedPatch} from '../../release/storage/types.ts';
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
-import {createStyledLine, type LineStyle, type StyledLine} from '../../shared/styled-line.ts';
+import {joinWithAnd} from '../../shared/format.ts';
 import {describeMemberPlan} from '../group/outcome.ts';
 import type {GroupMember, GroupPlan} from '../group/types.ts';
-import {formatHelmCommand} from '../plan/commands.ts';
-import {getManifestDiffKey, summarizePlannedResources} from '../plan/format.ts';
+import {minDigestLength} from '../plan/build.ts';
+import {summarizePlannedResources} from '../plan/format.ts';
 import {buildPlanOverview, type FormattedPlan} from '../plan/overview.ts';
 import {formatPlanPolicy} from '../plan/policy.ts';
-import {getPlanVerdict, type Plan, type PlanBlocker, type PlannedObject} from '../plan/types.ts';
-import {isGroupPlan, sortBlockers, type ListedBlocker} from './summary.ts';
-
-export type PlanRow = {
-	readonly section:
-		| 'releases'
-		| 'blockers'
-		| 'overview'
-		| 'values'
-		| 'hooks'
-		| 'resources'
-		| 'prunes'
-		| 'steps'
-		| 'settings'
-		| 'notes';
-	/** Short columns before the text, such as a step's number. */
-	readonly cells?: readonly string[];
-	readonly text: string;
-	readonly style?: LineStyle;
-	/** The row belongs to the one above it, like a changed field to its resource. */
-	readonly isNested?: boolean;
-	readonly command?: string | undefined;
-	readonly details?: readonly string[];
-	/** Set for a line of a diff. */
-	readonly line?: StyledLine;
-	readonly address?: string;
-	readonly blocker?: ListedBlocker;
-	readonly member?: GroupMember;
-};
-
-const maxManifestLines = 20;
-const maxValueLines = 10;
-const maxListedResources = 8;
-const maxRepeatedChanges = 3;
-
-/** The listed resources share these lines, but each gets the minimum. */
-const resourceLines = {total: 30, min: 3};
-const maxListedPrunes = 5;
-
-const digestNote = 'The digest identifies this exact plan. If the release changes before you confirm, nothing runs.';
-
-const changeStyles: Readonly<Record<PlannedObject['change'], LineStyle>> = {
-	create: 'plain',
-	patch: 'plain',
-	recreate: 'attention',
-	delete: 'attention',
-	keep: 'quiet',
-	same: 'quiet',
-	unknown: 'attention',
-};
-
-const toNestedRows = (section: PlanRow['section'], lines: readonly StyledLine[] = []): readonly PlanRow[] =>
-	lines.map(line => ({section, text: line.text, isNested: true, line}));
-
-const toTextRows = (section: PlanRow['section'], texts: readonly string[]): readonly PlanRow[] =>
-	texts.map(text => ({section, text}));
+import {getPlanVerdict, type Plan, type PlanBlocker} from '../plan/types.ts';
+import {listAllChanges, listMainChanges} from './changes.ts';
+import {toTextRows, type PlanRow} from './row.ts';
+import {listAllSteps, listMainSteps} from './steps.ts';
+import {isGroupPlan, sortBlockers} from './summary.ts';
 
 export const toBlockerRow = (blocker: PlanBlocker, release: string | null = null): PlanRow => ({
 	section: 'blockers',
-	text: [blocker.code, blocker.object, blocker.message].filter(part => part !== null).join(': '),
+	text: blocker.message,
 	style: blocker.acknowledged ? 'quiet' : 'bad',
 	blocker: {...blocker, release},
 });
 
-const toResourceRow = ({address, change, why, refusal, owner}: PlannedObject, isFull: boolean): PlanRow => ({
-	section: 'resources',
-	cells: [refusal === null ? change : 'rejected', isFull ? address : shortenAddress(address)],
-	text: why,
-	style: refusal === null ? changeStyles[change] : 'bad',
-	address,
-	details: [`${address}: ${why}`, refusal?.message ?? [], owner === null ? [] : `owned by ${owner}`].flat(),
-});
-
-function listResourceRows({objects, formatted, condensed}: FormattedPlan, isFull: boolean): readonly PlanRow[] {
-	if (isFull) {
-		return objects
-			.filter(({change, fields}) => change !== 'same' || fields.length > 0)
-			.flatMap(object => [toResourceRow(object, true), ...toNestedRows('resources', formatted[object.address])]);
+/** A reason that only names blockers is left out, because they follow in full. */
+function listRiskReasons({risk, reasons, warnings = []}: Plan): readonly string[] {
+	if (risk?.level === 'medium' && risk.reasons.length + reasons.length + warnings.length === 0) {
+		return ['No specific risk was found, but triage does not rate this action as low.'];
 	}
 
-	const {resources, repeated} = condensed;
-	const byAddress = new Map(objects.map(object => [object.address, object]));
-	const listed = resources.slice(0, maxListedResources);
-	const share = Math.floor(resourceLines.total / listed.filter(({lines}) => lines.length > 0).length);
-	const countRest = (count: number, noun: string): readonly PlanRow[] =>
-		toTextRows('resources', count > 0 ? [`and ${formatCount(count, noun)}`] : []);
-	return [
-		...listed.flatMap(({address, lines}) => [
-			toResourceRow(byAddress.get(address)!, false),
-			...toNestedRows('resources', limitLines(lines, Math.max(share, resourceLines.min))),
-		]),
-		...countRest(resources.length - listed.length, 'more resource'),
-		...repeated
-			.slice(0, maxRepeatedChanges)
-			.flatMap(({count, lines}) => [
-				...toTextRows('resources', [`same change in ${count} resources`]),
-				...toNestedRows('resources', lines),
-			]),
-		...countRest(repeated.length - maxRepeatedChanges, 'more repeated change'),
-	];
+	return (risk?.reasons ?? []).filter(({code}) => code !== 'harmful').map(({message}) => message);
 }
-
-/** One line per field of a direct write, or a line diff for a manifest. */
-function listPatchLines(
-	patch: PlannedPatch,
-	{formatted, policy}: FormattedPlan,
-	isFull: boolean,
-): readonly StyledLine[] {
-	// In a plan that does not run Helm, the resource's diff already shows these fields.
-	if (!isFull && policy === null && (formatted[patch.object] ?? []).length > 0 && patch.changes.length > 0) {
-		return [];
-	}
-
-	const lines = patch.changes.flatMap(({path, from, to}) => {
-		const diff = formatted[getManifestDiffKey(patch, {path})] ?? [
-			createStyledLine(`    ${path}: ${JSON.stringify(from)} → ${JSON.stringify(to)}`),
-		];
-		return isFull ? diff : limitLines(diff, maxManifestLines);
-	});
-	return [createStyledLine(`  ${patch.operation} ${patch.object}`, 'quiet'), ...lines];
-}
-
-const listStepRows = (plan: FormattedPlan, isFull: boolean): readonly PlanRow[] =>
-	plan.steps.flatMap(({title, command, patch, effect, reverse, precondition}, index) => [
-		{
-			section: 'steps',
-			cells: [String(index + 1)],
-			text: title,
-			style: 'strong',
-			command: command === null ? undefined : formatHelmCommand(plan, command),
-			details: [effect, `undo: ${reverse}`, `requires: ${precondition}`],
-		},
-		...toNestedRows('steps', patch === null ? [] : listPatchLines(patch, plan, isFull)),
-	]);
 
 const listOverviewRows = (plan: Plan, isFull: boolean): readonly PlanRow[] =>
 	buildPlanOverview(plan, isFull).map(({label, text}) => ({
 		section: 'overview',
 		cells: [label],
 		text,
-		style: label === 'Warning' || (label === 'Risk' && plan.risk?.level === 'high') ? 'attention' : 'strong',
+		style: label === 'Warning' ? 'attention' : 'strong',
 	}));
 
 const listSettings = (plan: Plan): readonly string[] =>
-	plan.policy === null ? [] : [formatPlanPolicy(plan.policy, plan)];
+	plan.policy === null ? [] : [`Helm runs with: ${formatPlanPolicy(plan.policy, plan)}.`];
 
 function describeMember({release, skip, plan, named}: GroupMember): readonly string[] {
 	return [
 		named ? [] : 'Included because it depends on a marked release.',
 		skip === null ? [] : `${release} is skipped: ${skip}.`,
 		plan === null ? [] : `${release}: ${summarizePlannedResources(plan.objects)}.`,
-		plan === null ? [] : listSettings(plan).map(settings => `Helm runs with: ${settings}.`),
+		plan === null ? [] : listSettings(plan),
 	].flat();
 }
 
@@ -197,23 +81,35 @@ function listMemberRows(member: GroupMember, index: number, group: GroupPlan): r
 	];
 }
 
+const describeDigest = ({digest}: Plan): string =>
+	`The digest ${digest.slice(0, minDigestLength)} identifies this exact plan. If the release changes before you confirm, nothing runs.`;
+
 export function listPlanRows(plan: FormattedPlan | GroupPlan, isFull: boolean): readonly PlanRow[] {
-	const notes = toTextRows('notes', plan.notes);
 	if (isGroupPlan(plan)) {
-		return [...plan.members.flatMap((member, index) => listMemberRows(member, index, plan)), ...notes];
+		return [
+			...plan.members.flatMap((member, index) => listMemberRows(member, index, plan)),
+			...toTextRows('notes', plan.notes),
+		];
 	}
 
-	const prunes = plan.prunes.map(({name}) => name);
-	return [
+	const {notes, standardNotes = [], prunes} = plan;
+	const decision = [
+		...toTextRows('risk', listRiskReasons(plan)),
 		...sortBlockers(plan.reasons).map(reason => toBlockerRow(reason)),
 		...listOverviewRows(plan, isFull),
-		...toNestedRows('values', limitLines(plan.valueLines, isFull ? Infinity : maxValueLines)),
-		...listResourceRows(plan, isFull),
-		...toNestedRows('hooks', limitLines(plan.hookLines, isFull ? Infinity : maxValueLines)),
-		...listStepRows(plan, isFull),
-		...toTextRows('settings', listSettings(plan)),
-		...notes,
-		...toTextRows('notes', isFull ? [digestNote] : []),
-		...toTextRows('prunes', limitItems(prunes, isFull ? Infinity : maxListedPrunes)),
+	];
+	if (!isFull) {
+		return [...decision, ...listMainChanges(plan), ...toTextRows('notes', notes), ...listMainSteps(plan)];
+	}
+
+	return [
+		...decision,
+		...listAllChanges(plan),
+		...listAllSteps(plan),
+		...toTextRows('notes', [...notes, ...standardNotes, ...listSettings(plan), describeDigest(plan)]),
+		...toTextRows(
+			'prunes',
+			prunes.map(({name}) => name),
+		),
 	];
 }

@@ -16,6 +16,8 @@ export type PlanSummary = Pick<
 	readonly isGroup: boolean;
 	/** Every release of a resumed group is already done. */
 	readonly isEmpty: boolean;
+	/** The releases that are still to be changed. */
+	readonly releaseCount: number;
 	readonly title: string;
 	/** Completes the prompt "type … to". */
 	readonly purpose: string;
@@ -40,6 +42,7 @@ export function summarizePlan(plan: Plan | GroupPlan, action: string): PlanSumma
 			...plan,
 			isGroup: true,
 			isEmpty: members.length === 0,
+			releaseCount: members.length,
 			title: `${capitalize(verb.base)} ${plan.confirm}`,
 			purpose: verb.withPronoun,
 			blockers: members.flatMap(({release, reasons}) => reasons.map(reason => ({...reason, release}))),
@@ -52,6 +55,7 @@ export function summarizePlan(plan: Plan | GroupPlan, action: string): PlanSumma
 		...plan,
 		isGroup: false,
 		isEmpty: false,
+		releaseCount: 1,
 		title,
 		purpose,
 		confirm: plan.release.name,

@@ -7,6 +7,7 @@ import {formatHookLabel} from '../../actions/plan/hooks.ts';
 import {getPolicyOperation} from '../../actions/plan/policy.ts';
 import type {Plan, PlanBlocker, PlannedObject, PlanStep, PlannedValue} from '../../actions/plan/types.ts';
 import {isGroupOutcome} from '../../actions/view/progress.ts';
+import {formatBlockerMessage} from '../../actions/plan/remedy.ts';
 import {isGroupPlan} from '../../actions/view/summary.ts';
 import {formatPolicySource} from '../../config/describe-policy.ts';
 import {
@@ -28,15 +29,12 @@ import {serializeReleaseReference} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson, type RenderContext} from '../output/output.ts';
 
 /** `acknowledge` is null if the blocker cannot be overridden. */
-const serializeBlocker = (
-	{code, message, object, acknowledge, acknowledged}: PlanBlocker,
-	output: Output,
-): SafeJson => ({
-	code: output.name(code),
-	message: output.text(message),
-	object: output.text(object),
-	acknowledge: output.name(acknowledge),
-	acknowledged,
+const serializeBlocker = (blocker: PlanBlocker, output: Output): SafeJson => ({
+	code: output.name(blocker.code),
+	message: output.text(formatBlockerMessage(blocker)),
+	object: output.text(blocker.object),
+	acknowledge: output.name(blocker.acknowledge),
+	acknowledged: blocker.acknowledged,
 });
 
 /**
@@ -152,7 +150,7 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 		method: method === null ? null : safeLiteral(method),
 		images: plan.images.map(({image, seen}) => ({image: output.text(image), seen: safeLiteral(seen)})),
 		policy: policy === null ? null : serializePolicy(policy, getPolicyOperation(plan), output),
-		notes: plan.notes.map(output.text),
+		notes: [...plan.notes, ...(plan.standardNotes ?? [])].map(note => output.text(note)),
 		...(plan.values && {
 			values: toSafeJson(
 				plan.values.map(value => ({hasEffect: value.hasEffect ?? true, ...toValueJson(value)})),

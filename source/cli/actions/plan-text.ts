@@ -1,10 +1,13 @@
 import {getRemainingMembers} from '../../actions/group/plan.ts';
 import type {GroupPlan} from '../../actions/group/types.ts';
 import {minDigestLength} from '../../actions/plan/build.ts';
-import {summarizePlannedResources} from '../../actions/plan/format.ts';
 import {formatPlan} from '../../actions/plan/overview.ts';
+import {formatBlockerMessage} from '../../actions/plan/remedy.ts';
 import type {Plan} from '../../actions/plan/types.ts';
-import {listPlanRows, type PlanRow} from '../../actions/view/rows.ts';
+import {measureChangeNames} from '../../actions/view/changes.ts';
+import {describePlanHeadline} from '../../actions/view/headline.ts';
+import {sectionHeadings, type PlanRow} from '../../actions/view/row.ts';
+import {listPlanRows} from '../../actions/view/rows.ts';
 import {
 	canAcknowledge,
 	formatAcknowledgement,
@@ -14,10 +17,12 @@ import {
 	type PlanSummary,
 } from '../../actions/view/summary.ts';
 import {overviewLabelWidth} from '../../diff/condense.ts';
+import {quoteCommand} from '../../helm/command.ts';
+import {compact} from '../../shared/compact.ts';
 import {repeatSafeText, safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
-import {indentLines} from '../../shared/text-layout.ts';
-import {colorize, renderStyledLines, type Tone} from '../output/color.ts';
-import {wrapLine, joinBlocks} from '../output/layout.ts';
+import {getDisplayWidth, indentLines} from '../../shared/text-layout.ts';
+import {colorize, renderStyledLines} from '../output/color.ts';
+import {getTextWidth, joinBlocks, wrapLine} from '../output/layout.ts';
 import type {Output, RenderContext} from '../output/output.ts';
 import {createTableCell, formatTerminalTable, type Cell} from '../output/table.ts';
 
@@ -33,22 +38,20 @@ const withTitle = (title: SafeText, lines: readonly SafeText[]): readonly SafeTe
 const formatNested = ({line}: PlanRow, output: Output, indent: number): readonly SafeText[] =>
 	indentBy(renderStyledLines(line === undefined ? [] : [line], output, indent), indent);
 
-function formatHeading({where, title, verdict, digest, isEmpty}: PlanSummary, output: Output): readonly SafeText[] {
-	const heading = safeText`${output.line(title)}: ${safeLiteral(verdict === 'go' ? 'GO' : 'STOP')}`;
-	const tone: Tone = verdict === 'go' ? 'good' : 'bad';
+function formatHeading(summary: PlanSummary, output: Output): readonly SafeText[] {
+	const {text, style} = describePlanHeadline(summary);
 	return [
-		output.command(where),
-		isEmpty ? safeLiteral('Nothing left to do') : colorize(heading, output.color ? tone : 'plain'),
-		safeText`digest ${output.name(digest.slice(0, minDigestLength))}`,
+		safeText`${output.command(summary.where)}: ${output.line(summary.title)}`,
+		colorize(output.line(text), output.color ? style : 'plain'),
 	];
 }
 
 function formatBlocker(blocker: ListedBlocker, output: Output): readonly SafeText[] {
-	const {release, code, object, message, acknowledged} = blocker;
+	const {release, code, object, acknowledged} = blocker;
 	const subject = `${object === null ? '' : `: ${object}`}${acknowledged ? ' (acknowledged)' : ''}`;
 	return [
 		safeText`  ${output.command(release === null ? code : `${release} ${code}`)}${output.text(subject)}`,
-		...wrapPlanText(message, output, 4),
+		...wrapPlanText(formatBlockerMessage(blocker), output, 4),
 		...(canAcknowledge(blocker)
 			? [output.command(`    Override with --acknowledge ${formatAcknowledgement(blocker)}`)]
 			: []),
@@ -60,32 +63,61 @@ const formatOverviewRow = ({cells: [label = ''] = [], text}: PlanRow, output: Ou
 		(part, index) => safeText`${output.text((index === 0 ? label : '').padEnd(overviewLabelWidth))}${part}`,
 	);
 
-const formatChanges = (rows: readonly PlanRow[], output: Output): readonly SafeText[] =>
+const formatResources = (rows: readonly PlanRow[], output: Output): readonly SafeText[] =>
+	rows.flatMap(row =>
+		row.line === undefined
+			? wrapPlanText(`${row.cells!.join(' ')} (${row.text})`, output, 2)
+			: formatNested(row, output, 0),
+	);
+
+function formatChanges(rows: readonly PlanRow[], output: Output): readonly SafeText[] {
+	const names = rows.map(({cells = []}) => output.line(cells[0] ?? ''));
+	const width = measureChangeNames(names, getTextWidth(output));
+	return rows.flatMap(({line}, index) => {
+		const name = names[index]!;
+		const [first, ...rest] = renderStyledLines([line!], output, width);
+		const padding = width - getDisplayWidth(name);
+		return padding < 0
+			? [name, ...indentBy([first!, ...rest], width)]
+			: [safeText`${name}${repeatSafeText(safeLiteral(' '), padding)}${first!}`, ...indentBy(rest, width)];
+	});
+}
+
+/** Commands are never wrapped, so that they can be copied. */
+const formatSteps = (rows: readonly PlanRow[], output: Output, isFull: boolean): readonly SafeText[] =>
 	rows.flatMap(row => {
-		const {line, cells, text, address} = row;
-		return line === undefined
-			? wrapPlanText(cells === undefined ? text : `${cells[0]} ${address} (${text})`, output, 2)
-			: formatNested(row, output, 0);
+		const {cells: [marker] = [], text, command, details = []} = row;
+		if (row.line !== undefined) {
+			return formatNested(row, output, 3);
+		}
+
+		const lead = marker === undefined ? '' : `  ${marker} `;
+		const indent = Math.max(lead.length, 2);
+		return [
+			...wrapLine(text, output, lead.length).map(
+				(part, index) => safeText`${output.text(index === 0 ? lead : ' '.repeat(lead.length))}${part}`,
+			),
+			...(command === undefined ? [] : indentBy([output.command(command)], indent)),
+			...details.slice(0, isFull ? 2 : 0).flatMap(detail => wrapPlanText(detail, output, indent)),
+		];
 	});
 
-/** Only the steps that change something get their effect and undo text by default. Commands are never wrapped. */
-function formatSteps([step, ...rest]: readonly PlanRow[], output: Output, isFull: boolean): readonly SafeText[] {
-	if (step === undefined) {
-		return [];
+/** The flags that take the place of `--dry-run` to run this exact plan without a prompt. */
+function formatConfirmation(summary: PlanSummary, output: Output): SafeText {
+	const {confirm, context, verdict, unavailable} = summary;
+	const digest = summary.digest.slice(0, minDigestLength);
+	if (verdict === 'stop' || unavailable !== null) {
+		return safeText`Plan digest ${output.name(digest)}`;
 	}
 
-	const {cells = [], text, command, details = []} = step;
-	const end = [...rest, step].findIndex(({isNested}) => isNested !== true);
-	const changes = [
-		...(command === undefined ? [] : [output.command(`     ${command}`)]),
-		...rest.slice(0, end).flatMap(row => formatNested(row, output, 3)),
+	const flags = [
+		'--confirm',
+		confirm,
+		'--digest',
+		digest,
+		...(context === null ? [] : ['--confirm-context', context]),
 	];
-	return [
-		...wrapPlanText(`${cells[0]}. ${text}`, output, 2),
-		...changes,
-		...details.slice(0, isFull || changes.length > 0 ? 2 : 0).flatMap(detail => wrapPlanText(detail, output, 5)),
-		...formatSteps(rest.slice(end), output, isFull),
-	];
+	return output.command(`To run this plan: ${quoteCommand(flags)}`);
 }
 
 function formatMembers(rows: readonly PlanRow[], output: Output): SafeText {
@@ -104,60 +136,81 @@ function formatMembers(rows: readonly PlanRow[], output: Output): SafeText {
 	);
 }
 
+type PlanTextOptions = {readonly isFull: boolean; readonly isDryRun: boolean};
+
 /** A group prints each release's plan first, so that its own summary is visible at the prompt. */
-export function formatPlanText(
+function listBlocks(
 	plan: Plan | GroupPlan,
 	action: string,
 	context: RenderContext,
 	isFull: boolean,
-): SafeText {
+): ReadonlyArray<readonly SafeText[]> {
 	const {output, redactor} = context;
 	const summary = summarizePlan(plan, action);
 	const rows = listPlanRows(isGroupPlan(plan) ? plan : formatPlan(plan, redactor), isFull);
 	const section = (name: PlanRow['section']): readonly PlanRow[] => rows.filter(row => row.section === name);
 	const list = (items: ReadonlyArray<Pick<PlanRow, 'text'>>): readonly SafeText[] =>
 		items.flatMap(({text}) => wrapPlanText(text, output, 2));
+	const titled = (
+		name: PlanRow['section'],
+		format: (members: readonly PlanRow[], output: Output) => readonly SafeText[],
+	): readonly SafeText[] => withTitle(output.line(sectionHeadings[name] ?? ''), format(section(name), output));
 	const blockers = withTitle(
 		safeLiteral(plan.verdict === 'go' ? 'Acknowledged' : 'Blockers'),
 		summary.blockers.flatMap(blocker => formatBlocker(blocker, output)),
 	);
-	const unavailable = plan.unavailable === null ? [] : wrapPlanText(plan.unavailable.message, output);
 	if (isGroupPlan(plan)) {
-		const members = getRemainingMembers(plan).map((member, index, {length}) =>
+		const members = getRemainingMembers(plan).flatMap((member, index, {length}) =>
 			member.plan === null
 				? []
 				: [
-						safeText`-- ${index + 1} of ${length}: ${output.text(member.release)} --`,
-						formatPlanText(member.plan, action, context, isFull),
+						[safeText`-- ${index + 1} of ${length}: ${output.text(member.release)} --`],
+						...listBlocks(member.plan, action, context, isFull),
 					],
 		);
 		const skipped = plan.members.flatMap(({release, skip}) => (skip === null ? [] : {text: `${release}: ${skip}`}));
-		return joinBlocks(
+		return [
 			...members,
 			formatHeading(summary, output),
 			[formatMembers(section('releases'), output)],
 			withTitle(safeLiteral('Skipped'), list(skipped)),
 			blockers,
-			withTitle(safeLiteral('Note'), list(section('notes'))),
-			unavailable,
-		);
+			titled('notes', list),
+		];
 	}
 
-	const counts = plan.objects.length === 0 ? 'none' : summarizePlannedResources(plan.objects);
-	return joinBlocks(
-		formatHeading(summary, output),
+	const changes = [
+		titled('values', formatResources),
+		titled('resources', formatResources),
+		titled('hooks', formatResources),
+	];
+	return [
+		[...formatHeading(summary, output), ...list(section('risk'))],
 		blockers,
 		section('overview').flatMap(row => formatOverviewRow(row, output)),
-		withTitle(safeLiteral('Values'), formatChanges(section('values'), output)),
-		plan.policy === null && plan.objects.length === 0
-			? []
-			: [output.line(`Resources: ${counts}`), ...formatChanges(section('resources'), output)],
-		withTitle(safeLiteral('Hook changes'), formatChanges(section('hooks'), output)),
-		withTitle(safeLiteral('Release records to delete'), list(section('prunes'))),
-		withTitle(safeLiteral('Helm settings'), list(section('settings'))),
-		withTitle(safeLiteral('Steps'), formatSteps(section('steps'), output, isFull)),
-		withTitle(safeLiteral('Note'), list(section('notes'))),
-		isFull ? [] : [safeLiteral('Use --full to show every resource, field and step.')],
-		unavailable,
+		formatChanges(section('changes'), output),
+		...changes,
+		titled('steps', steps => formatSteps(steps, output, true)),
+		titled('notes', list),
+		titled('prunes', list),
+		formatSteps(section('run'), output, false),
+	];
+}
+
+export function formatPlanText(
+	plan: Plan | GroupPlan,
+	action: string,
+	context: RenderContext,
+	{isFull, isDryRun}: PlanTextOptions,
+): SafeText {
+	const {output} = context;
+	const summary = summarizePlan(plan, action);
+	return joinBlocks(
+		...listBlocks(plan, action, context, isFull),
+		compact([
+			...(plan.unavailable === null ? [] : wrapPlanText(plan.unavailable.message, output)),
+			!isFull && safeLiteral('Use --full to show every field, step and setting.'),
+			isDryRun && !summary.isEmpty && formatConfirmation(summary, output),
+		]),
 	);
 }

@@ -42,7 +42,7 @@ export async function planAndRun<P extends Plan | GroupPlan>(
 	const summary = summarizePlan(plan, action);
 	const renderContext = {output, redactor: session.redactor};
 	if (format !== 'json') {
-		output.print(formatPlanText(plan, action, renderContext, flags.isSet('full')));
+		output.print(formatPlanText(plan, action, renderContext, {isFull: flags.isSet('full'), isDryRun: dryRun}));
 	}
 
 	const confirmed = dryRun || summary.isEmpty ? null : await confirmPlan(context, summary, confirmation);

@@ -5,7 +5,7 @@ import {formatFieldPath} from '../../shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getEditDistance} from '../../shared/suggest.ts';
 import {formatResource} from '../causes/cause.ts';
-import {compareReleaseManifests, getReleaseResources} from '../revisions.ts';
+import {findRenamedResources, getReleaseResources} from '../revisions.ts';
 import {commonWords} from './common-words.ts';
 import {isArgument, readArguments, type SuspectChange} from '../evidence/field-changes.ts';
 
@@ -97,11 +97,11 @@ const isCutShort = (before: string, after: string): boolean =>
 	(before.startsWith(after) && getTerminator(before) !== getTerminator(after));
 
 /** Pods, claims and DNS records are named after their resource, so a new name reaches further than the manifest shows. */
-function findRename({suspect: {resource}, releases: {before, after}}: SuspectChange): string | null {
-	const previous = compareReleaseManifests(before, after).dropped.find(
-		({kind, name}) => kind === resource.kind && kind !== 'Job' && resource.name.includes(name),
+function describeRename({suspect: {resource}, releases: {before, after}}: SuspectChange): string | null {
+	const rename = findRenamedResources(before, after).find(
+		({after: {kind, name}}) => kind === resource.kind && kind !== 'Job' && name === resource.name,
 	);
-	return previous === undefined ? null : `it renames ${formatResource(previous)}`;
+	return rename === undefined ? null : `it renames ${formatResource(rename.before)}`;
 }
 
 function isReordered({path, documents: {before, after}}: SuspectChange): boolean {
@@ -115,7 +115,7 @@ function isReordered({path, documents: {before, after}}: SuspectChange): boolean
 export function findSlip(field: SuspectChange): string | null {
 	const {suspect, path, edit} = field;
 	if (path.length === 0) {
-		return field.change === 'added' ? findRename(field) : null;
+		return field.change === 'added' ? describeRename(field) : null;
 	}
 
 	const [before, after] = [getText(field, 'before'), getText(field, 'after')];

@@ -98,13 +98,10 @@ describe('pods in a rollback plan', () => {
 	it('deletes only the unready pod and says so first', async () => {
 		const rows = buildPlanOverview(await plan(createStuckSession()));
 		expect(rows.map(({label, text}) => `${label}: ${text}`)).toEqual([
-			'Risk: medium',
 			wording('StatefulSet/db', 'db-0'),
+			wording('Replaces', '2 pods', 'StatefulSet/db'),
 			'Deletes: Pod/db-0',
 			'Chart: web 1.0.2 → web 1.0.1',
-			'Images: db:2 → db:1',
-			'Restarts: StatefulSet/db (2 pods, rolling)',
-			'Hooks: none',
 		]);
 	});
 
@@ -273,11 +270,7 @@ describe('plan text', () => {
 		const session = createSession(render('v1'), render('v2'));
 		expect(
 			condensePlanChanges(await plan(session), session.redactor).resources[0]!.lines.map(({text}) => text),
-		).toEqual([
-			'    data.mode: v2 → v1',
-			expect.stringContaining('team'),
-			expect.stringContaining('checksum/config'),
-		]);
+		).toEqual(['    data.mode: v2 → v1', expect.stringContaining('team'), expect.stringContaining('checksum')]);
 	});
 
 	it('gives the --watch-for duration in the watch step', async () => {

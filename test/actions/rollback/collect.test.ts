@@ -15,7 +15,7 @@ describe('planRollback', () => {
 	it('defaults to the recommended revision instead of the previous one', async () => {
 		const plan = await getRollbackPlan(createActionFixture(stuck));
 		expect(plan).toMatchObject({verdict: 'go', from: 3, to: 1, reasons: [], where: 'kind › shop › web'});
-		expect(plan.notes[0]).toEqual(wording('revision 1'));
+		expect([plan.standardNotes?.[0], plan.notes[0]]).toEqual([wording('revision 1'), wording('revision 2')]);
 	});
 
 	it('uses the requested revision and reports its blockers', async () => {

@@ -263,9 +263,7 @@ describe('plan summary', () => {
 					passedOver: [{revision: 3, why: 'it was interrupted'}],
 				},
 			}).notes[0],
-		).toMatchInlineSnapshot(
-			`"Revision 2 was chosen: the last successful revision. Skipped: revision 3 (it was interrupted)."`,
-		);
+		).toMatchInlineSnapshot(`"Skipped: revision 3 (it was interrupted)."`);
 	});
 
 	it('warns when the cluster UID cannot be read', () => {

@@ -470,7 +470,7 @@ describe('delete hooks', () => {
 		]);
 		const without = buildTestUninstallPlan(history, {live, policy: buildUninstallPolicy({noHooks: true})});
 		expect(without.hooks).toEqual([]);
-		expect(without.notes.join(' ')).toEqual(wording('--no-hooks', 'Job/after', 'Job/before'));
+		expect(without.notes.join(' ')).toEqual(wording('Skipped', 'Job/after', 'Job/before'));
 	});
 
 	it('blocks on a hook that stalled the previous uninstall', () => {

@@ -29,12 +29,8 @@ describe('adopt', () => {
 			createAdoptFixture([unowned]),
 		);
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', wording()]);
-		expect(stdout).toEqual(wording('ConfigMap/shop/free'));
-		expect(stdout).toContain(
-			'     patch ConfigMap/shop/free\n       metadata.labels["app.kubernetes.io/managed-by"]: null → "Helm"\n',
-		);
-		expect(stdout).toMatch(/removes kubectl-create from\s+managedFields/v);
+		expect(stdout).toEqual(wording('kind › shop › web', 'ConfigMap/free', 'app.kubernetes.io/managed-by'));
+		expect(stdout).toMatch(/removes\s+kubectl-create\s+from\s+managedFields/v);
 	});
 
 	it('prints the plan as JSON', async () => {

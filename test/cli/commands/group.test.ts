@@ -74,13 +74,11 @@ describe('--dry-run', () => {
 		const backend = createGroupFixture();
 		const {code, stdout} = await cli(['rollback', ...shop, '--dry-run'], {backend});
 		expect(code).toBe(0);
-		expect(stdout).toContain(
-			'-- 1 of 5: shop/cache --\nkind › shop › cache\nRoll back from revision 3 to revision 2: GO\n',
-		);
-		expect(stdout).toContain(`\nkind › ${confirmation}\nRoll back ${confirmation}: GO\ndigest `);
+		expect(stdout).toMatch(/^-- 1 of 5: shop\/cache --\s+kind › shop › cache: /v);
+		expect(stdout).toContain(`--confirm '${confirmation}' --digest `);
 		expect(
 			stdout
-				.slice(stdout.indexOf('#  RELEASE'))
+				.slice(stdout.indexOf('#  RELEASE'), stdout.indexOf('Use --full'))
 				.trimEnd()
 				.split('\n')
 				.map(line => line.trimEnd()),
@@ -143,7 +141,7 @@ describe('--dry-run', () => {
 		expect(folder.code).toBe(5);
 		const reading = await cli(['rollback', ...shop, '--read-only']);
 		expect(reading.code).toBe(5);
-		expect(reading.stdout).toContain(`Roll back ${confirmation}: GO`);
+		expect(reading.stdout).toContain(`Roll back ${confirmation}`);
 	});
 });
 

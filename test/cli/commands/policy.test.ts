@@ -53,7 +53,7 @@ const previewPlan = async (flags: readonly string[], call: RunOptions): Promise<
 
 const getDigest = async (config: string): Promise<string> => {
 	const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config});
-	return stdout.split('\n')[2]!;
+	return /--digest (\w+)/v.exec(stdout)![1]!;
 };
 
 const teamConfig = `release:
@@ -88,7 +88,7 @@ describe('release policy in a plan', () => {
 	});
 
 	it('prints the settings and their sources as text', async () => {
-		const {stdout} = await cli(['rollback', 'web', '--dry-run'], {config: teamConfig});
+		const {stdout} = await cli(['rollback', 'web', '--dry-run', '--full'], {config: teamConfig});
 		expect(stdout.replaceAll(/\s+/gv, ' ')).toEqual(
 			wording('30m', '0s', 'config.yaml:6', 'config.yaml:4', 'release.wait.strategy'),
 		);

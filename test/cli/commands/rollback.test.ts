@@ -50,17 +50,12 @@ describe('--dry-run', () => {
 		const backend = createActionFixture(stuck);
 		const {code, stdout} = await cli(['web', '--dry-run'], {backend});
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 3)).toEqual([
-			'kind › shop › web',
-			wording('revision 3', 'revision 2'),
-			expect.stringMatching(/^digest [0-9a-f]{16}$/v) as string,
-		]);
+		expect(stdout).toMatch(/--confirm web --digest [0-9a-f]{16}$/mv);
 		expect(stdout).toEqual(
 			wording(
 				'helm rollback web 2 --kube-context=kind --namespace=shop --history-max=0 --wait=watcher --timeout=5m0s',
-				'ConfigMap/shop/web',
-				'5m',
-				'0s',
+				'kind › shop › web',
+				'ConfigMap/web',
 			),
 		);
 		expect(listRevisionStatuses(backend)).toHaveLength(3);

@@ -16,9 +16,8 @@ const uninstallArguments = ['uninstall', 'web'];
 describe('uninstall', () => {
 	it('previews the Helm command and the records to delete with --dry-run', async () => {
 		const backend = createHealthyBackend();
-		const {code, stdout} = await cli([...uninstallArguments, '--dry-run'], backend);
+		const {code, stdout} = await cli([...uninstallArguments, '--dry-run', '--full'], backend);
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', wording('revision 2')]);
 		expect(stdout).toEqual(
 			wording(
 				'helm uninstall web --kube-context=kind --namespace=shop --timeout=5m0s',
@@ -161,7 +160,7 @@ describe('uninstall --bring-back', () => {
 	it('marks the revision deployed if all its resources still exist', async () => {
 		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')});
 		const {stdout} = await cli([...bringBackArguments, '--dry-run'], backend);
-		expect(stdout.split('\n')[1]).toMatchInlineSnapshot(`"Revert the uninstall of revision 2: GO"`);
+		expect(stdout.split('\n')[1]).toMatchInlineSnapshot(`"Low risk. Preflight passed."`);
 		expect(stdout).toContain('       info.status: "uninstalling" → "deployed"\n');
 		const {code} = await runConfirmed(bringBackArguments, backend);
 		expect([code, listRevisionStatuses(backend)]).toEqual([0, ['1 superseded', '2 deployed']]);

@@ -29,7 +29,7 @@ describe('unlock', () => {
 			createActionFixture(stuckRevisions),
 		);
 		expect(code).toBe(0);
-		expect(stdout.split('\n').slice(0, 2)).toEqual(['kind › shop › web', wording('revision 3')]);
+		expect(stdout).toEqual(wording('kind › shop › web', 'revision 3'));
 		expect(stdout).toContain(
 			[
 				'     patch Secret/shop/sh.helm.release.v1.web.v3',
@@ -94,7 +94,7 @@ describe('unlock', () => {
 		const agreed = await cli(['unlock', 'web', '--to', 'failed'], backend, {terminal: true, typed: ['web']});
 		expect(agreed.code).toBe(0);
 		expect(agreed.stderr).toEqual(wording());
-		expect(agreed.stdout).toContain('helm-triage undo ');
+		expect(agreed.stdout).toMatch(/helm-triage\s+undo\s/v);
 	});
 
 	it("also requires typing the GitOps owner's name for a Flux-managed release", async () => {

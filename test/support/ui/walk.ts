@@ -154,7 +154,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'data/kafka');
 	await ui.see(option('mark-failed'));
 	ui.press('open');
-	await ui.see('mark failed', 'plan digest');
+	await ui.see('mark failed', 'Preflight');
 	await capture('plan-unlock');
 	ui.press('back');
 	await ui.see('Triage');

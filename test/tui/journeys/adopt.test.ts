@@ -57,13 +57,7 @@ describe('adopt in the UI', () => {
 		await ui.see('"loose" is not a valid resource reference');
 		ui.key('ctrl-u');
 		ui.type('cm/loose\r');
-		await ui.see(
-			planVerdict('go'),
-			'1 live resource changed; no release records written',
-			'ConfigMap/shop/loose',
-			'meta.helm.sh/release-name',
-			'H keep on uninstall',
-		);
+		await ui.see(planVerdict('go'), 'ConfigMap/loose', 'meta.helm.sh/release-name', 'H keep on uninstall');
 		ui.press('keep-history');
 		await ui.see('helm.sh/resource-policy', 'H without keep');
 		ui.press('keep-history');

@@ -173,7 +173,7 @@ describe.each([
 		release.press('open');
 		await release.see('▸ Revert the edit of Deployment/api');
 		release.press('open');
-		await release.see('plan digest', '1 live resource changed', '5 → 2 (set by kubectl scale)');
+		await release.see('Preflight', '5 → 2 (set by kubectl scale)');
 	});
 });
 

@@ -56,7 +56,7 @@ describe('group rollback in the UI', () => {
 		await markAll(ui);
 		ui.press('rollback');
 		await ui.see(
-			'GO',
+			'Preflight passed',
 			'demo › 5 releases in 4 namespaces',
 			'1 search/indexer',
 			'2 legacy/billing',
@@ -92,7 +92,13 @@ describe('group rollback in the UI', () => {
 
 		broken.delete('billing');
 		ui.press('reload');
-		await ui.see('GO', '3 releases in legacy, payments and shop', 'already done', 'skipped', 'Resuming the run');
+		await ui.see(
+			'Preflight passed',
+			'3 releases in legacy, payments and shop',
+			'already done',
+			'skipped',
+			'Resuming the run',
+		);
 		ui.press('run');
 		await ui.see('To confirm, type:');
 		ui.type('3 releases in legacy, payments and shop\r');
@@ -105,7 +111,7 @@ describe('group rollback in the UI', () => {
 		await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was interrupted');
 
 		ui.press('reload');
-		await ui.see('GO', '2 releases in payments and shop');
+		await ui.see('Preflight passed', '2 releases in payments and shop');
 		ui.press('run');
 		await ui.see('To confirm, type:');
 		ui.type('2 releases in payments and shop\r');
@@ -133,7 +139,7 @@ describe('group rollback in the UI', () => {
 		}
 
 		ui.press('rollback');
-		await ui.see('STOP, 1 of 2 releases blocked', 'Press F to force conflicts');
+		await ui.see('Preflight failed: 1 of 2 releases blocked', 'Press F to force conflicts');
 		ui.press('run');
 		await ui.see('Unavailable: preflight failed');
 		ui.press('down', 'down');
@@ -141,7 +147,7 @@ describe('group rollback in the UI', () => {
 		ui.press('acknowledge');
 		await ui.see(
 			'Acknowledged monitoring/prometheus:owned-elsewhere',
-			'STOP, 1 of 2 releases blocked',
+			'Preflight failed: 1 of 2 releases blocked',
 			'Blocker conflict',
 		);
 		ui.press('force');

@@ -48,6 +48,6 @@ describe('finishing an incident', () => {
 		await ui.see('stated by you', 'OOM');
 		ui.press('rollback');
 		await ui.see(planVerdict('go'));
-		expect(await ui.frame()).not.toContain('STOP');
+		expect(await ui.frame()).not.toContain('Preflight failed');
 	});
 });

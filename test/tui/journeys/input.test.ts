@@ -45,7 +45,7 @@ describe('pasted Helm errors', () => {
 		ui.press('open');
 		await ui.see('1 Triage', 'loose', '⏎ preview');
 		ui.press('open');
-		await ui.see('adopt', 'ConfigMap/loose', 'digest');
+		await ui.see('adopt', 'ConfigMap/loose', 'Preflight');
 		ui.type('rweb\r');
 		await ui.see('Adopted');
 		ui.press('back');

@@ -45,7 +45,7 @@ describe('Live tab', () => {
 			['logs', 'following'],
 			['events', `for Pod/${pod}`],
 			['open', 'kind: Pod'],
-			['delete-pod', 'plan digest'],
+			['delete-pod', 'Preflight'],
 		] as const) {
 			ui.press(command);
 			await ui.see(text, pod);
@@ -55,7 +55,7 @@ describe('Live tab', () => {
 		}
 
 		ui.press('restart');
-		await ui.see('restart deployment/fraud', 'plan digest');
+		await ui.see('restart deployment/fraud', 'Preflight');
 	});
 
 	it('lists healthy resources on request, and filters the rows', async () => {

@@ -34,7 +34,7 @@ it('opens the rollback plan once, when the release has loaded', async () => {
 	ui.press('back');
 	await ui.see('1 Triage', 'Options');
 	ui.press('reload');
-	expect(await ui.frame()).not.toContain('digest');
+	expect(await ui.frame()).not.toContain('Preflight');
 });
 
 it('forgets the rollback key when another key follows it', async () => {
@@ -43,5 +43,5 @@ it('forgets the rollback key when another key follows it', async () => {
 	await ui.gone('The plan will open');
 	finishLoading();
 	await ui.see('Install complete');
-	expect(await ui.frame()).not.toContain('digest');
+	expect(await ui.frame()).not.toContain('Preflight');
 });

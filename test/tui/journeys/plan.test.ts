@@ -154,8 +154,7 @@ describe('blocked rollback plan', () => {
 		ui.press('rollback');
 		await ui.see(
 			planVerdict('stop', 1),
-			'1 deleted, 1 created, 1 changed',
-			'✖ Deployment/web: ',
+			'✖ Deployment/web',
 			'Blocker autoscaled',
 			'6 replicas',
 			'reduce it to 2',
@@ -166,9 +165,9 @@ describe('blocked rollback plan', () => {
 		await ui.see('Deletes   ConfigMap/new', 'web:hotfix →');
 		ui.press('fold', ...Array.from({length: 11}, () => 'down' as const));
 		await ui.see(
-			'deleted  ConfigMap/shop/new',
-			'created  ConfigMap/shop/gone',
-			'changed  Deployment.apps/shop/web',
+			'deleted ConfigMap/shop/new',
+			'created ConfigMap/shop/gone',
+			'changed Deployment.apps/shop/web',
 			'spec.replicas: 6 → 2',
 			'set by a HorizontalPodAutoscaler',
 		);
@@ -193,7 +192,8 @@ describe('blocked rollback plan', () => {
 		ui.press('rollback');
 		await ui.see(
 			planVerdict('stop', 1),
-			'✖ Deployment/web: Server-side apply',
+			'✖ Deployment/web',
+			'Server-side apply',
 			'Press F to force conflicts',
 			'F force conflicts',
 		);
@@ -205,7 +205,7 @@ describe('blocked rollback plan', () => {
 			planVerdict('go'),
 			'roll back to revision 1 (forced)',
 			'--force-conflicts',
-			'1 field conflict forced',
+			'takes ownership of 1 field',
 		);
 		ui.press('fold');
 		await ui.see('taken by force from kubectl set');

@@ -24,7 +24,7 @@ describe('release policy in the UI', () => {
 		await driver.see(option('rollback', 1));
 		driver.press('open');
 		await driver.see(planVerdict('go'), '--wait=legacy --timeout=10m0s');
-		driver.press('last');
+		driver.press('fold', 'last');
 		await driver.see(
 			'Helm runs with: timeout 10m 0s (config.yaml:2 release.timeout), polls until',
 			'ready (entry 1, config.yaml:5), all revisions kept',

@@ -33,7 +33,6 @@ describe('repair in the UI', () => {
 		await ui.see(
 			planVerdict('go'),
 			'repair: keep one deployed',
-			'no resources changed; 1 release record written',
 			'metadata.labels.status: "deployed" → "superseded"',
 		);
 		expect(labels()).toEqual(['1 superseded', '2 deployed', '3 deployed']);
@@ -61,7 +60,7 @@ describe('repair in the UI', () => {
 		await openRelease(ui, 'legacy/billing');
 		await ui.see('Labels and body disagree');
 		ui.press('open');
-		await ui.see('repair: sync labels', 'digest');
+		await ui.see('repair: sync labels', 'Preflight');
 	});
 
 	it('reports that a healthy release has no repairs', async () => {

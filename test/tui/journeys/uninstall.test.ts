@@ -16,12 +16,12 @@ describe('uninstall in the UI', () => {
 		ui.press('uninstall');
 		await ui.see('loses-values');
 		ui.press('acknowledge');
-		await ui.see(planVerdict('go'), '4 deleted', '1 record deleted', 'H keep history');
+		await ui.see(planVerdict('go'), 'Deployment/orders', '1 release record', 'H keep history');
 		ui.press('keep-history');
 		await ui.see('uninstall, keep history', 'H drop history');
-		await ui.gone('1 record deleted');
+		await ui.gone('1 release record');
 		ui.press('keep-history');
-		await ui.see('1 record deleted', planVerdict('stop', 1), 'loses-values');
+		await ui.see('1 release record', planVerdict('stop', 1), 'loses-values');
 		// Each toggle starts a new plan, which drops the acknowledgement.
 		ui.press('acknowledge');
 		await ui.see(planVerdict('go', 1));

@@ -22,7 +22,7 @@ describe('unlock in the UI', () => {
 			planVerdict('go'),
 			'mark failed',
 			'info.status: "pending-upgrade" → "failed"',
-			'no resources changed; 1 release record written',
+			'mark revision 2 failed',
 		);
 		ui.press('run');
 		await ui.see(question);
@@ -38,7 +38,7 @@ describe('unlock in the UI', () => {
 		ui.press('open');
 		await ui.see('1 Triage');
 		ui.press('stop');
-		await ui.see(finishedRun, 'The key Z restores them', '2 failed');
+		await ui.see(finishedRun, 'Z undo', '2 failed');
 		expect(
 			memory.records
 				.all()

@@ -1,14 +1,10 @@
-import {getRemainingMembers} from '../../../actions/group/plan.ts';
-import type {GroupPlan} from '../../../actions/group/types.ts';
-import {minDigestLength} from '../../../actions/plan/build.ts';
-import {summarizePlannedResources} from '../../../actions/plan/format.ts';
-import type {Plan} from '../../../actions/plan/types.ts';
+import type {Remedy} from '../../../actions/plan/types.ts';
+import {describePlanHeadline} from '../../../actions/view/headline.ts';
 import {isWatching} from '../../../actions/view/progress.ts';
-import type {PlanRow} from '../../../actions/view/rows.ts';
-import {isGroupPlan, listForcedFields, type ListedBlocker, type PlanSummary} from '../../../actions/view/summary.ts';
+import {sectionHeadings, type PlanRow} from '../../../actions/view/row.ts';
+import {isGroupPlan, type ListedBlocker} from '../../../actions/view/summary.ts';
 import {shortenAddress} from '../../../diff/condense.ts';
-import {formatCount, formatSafeCount} from '../../../shared/format.ts';
-import {nameKeys} from '../../keys/name-keys.ts';
+import {compact} from '../../../shared/compact.ts';
 import {bind, keyTable, navigationBindings, type Binding, type KeyCommand} from '../../keys/table.ts';
 import type {ScreenContext} from '../../state/environment.ts';
 import {withTone, type Glyph} from '../../state/model.ts';
@@ -77,7 +73,6 @@ function getPreviewBindings(state: FlowState): readonly Binding[] {
 	const planning = state.plan.busy ? 'planning is in progress' : null;
 	const hasOptions = getPlanPolicies(state).length > 0;
 	const isLocked = rows.some(({blocker}) => blocker?.code === 'lock-not-stale' && !blocker.acknowledged);
-	const hasFields = getReleasePlan(state)?.objects.some(({fields}) => fields.length > 0) === true;
 	const options = bind('options', {
 		hint: true,
 		unavailable: planning ?? (hasOptions ? null : 'this plan does not run Helm'),
@@ -104,8 +99,9 @@ function getPreviewBindings(state: FlowState): readonly Binding[] {
 			? [
 					bindIf('client-dead', isLocked, 'the plan is not blocked by a pending operation'),
 					bind('fold', {
-						hint: (hasFields || state.expanded) && (state.expanded ? 'collapse' : 'expand'),
-						label: 'show or hide every changed field',
+						hint: state.expanded ? 'summary' : 'details',
+						label: 'show or hide every field, step and setting',
+						unavailable: rows.length === 0 ? 'there is no plan' : null,
 					}),
 					options,
 					bindIf('copy', runsHelm(getReleasePlan(state)), 'there is no command to copy'),
@@ -128,18 +124,19 @@ export type RowModel = DiffRow & {
 	readonly cells: readonly string[];
 	readonly isNested: boolean;
 	readonly command: string | null;
+	/** The title of the row's section, if it has one. */
+	readonly heading: string | null;
+	/** The resource that a blocker is about, and whether the blocker was acknowledged. */
+	readonly subject: string | null;
 };
 
 export type PlanPreviewModel = {
 	readonly kind: 'planned';
 	readonly glyph: Glyph;
-	readonly verdict: string;
-	/** The shortest prefix of the digest that the CLI accepts. */
-	readonly digest: string;
+	readonly headline: string;
 	readonly isReplanning: boolean;
 	/** The releases of a group. The header already names a single release. */
 	readonly where: string | null;
-	readonly counts: string;
 	readonly rows: readonly RowModel[];
 	readonly cursor: number;
 	/** Details of the selected row. */
@@ -148,37 +145,33 @@ export type PlanPreviewModel = {
 
 export type PlanModel = PlanPreviewModel | RunModel | NoticeModel;
 
-const changeLabels: Readonly<Record<string, string>> = {
-	create: 'created',
-	patch: 'changed',
-	delete: 'deleted',
-	keep: 'kept',
-};
+/** Matches `Deployment.apps/shop/web`. A blocker can also be about an API version, a tool or a program. */
+const addressPattern = /^[A-Z][\w.-]*\//u;
 
-function toRowModel(row: PlanRow, withKeys: (text: string) => string): RowModel {
-	const {section, cells = [], text, style = 'plain', isNested = false, command = null, line, blocker} = row;
-	const model = {kind: section, tone: diffLineTones[style], cells, text, diff: undefined, isNested, command};
-	if (line !== undefined) {
-		return {...model, ...toDiffRow(line)};
-	}
-
-	if (blocker !== undefined) {
-		const object = blocker.object?.includes('/') === true ? shortenAddress(blocker.object) : '';
-		const subject = blocker.message.includes(object) ? '' : `${object}: `;
-		return {
-			...model,
-			text: `${blocker.acknowledged ? '(acknowledged) ' : ''}${subject}${withKeys(blocker.message)}`,
-		};
-	}
-
-	if (section === 'resources' && cells.length > 0) {
-		return {...model, cells: cells.with(0, changeLabels[cells[0]!] ?? cells[0]!)};
-	}
-
-	return section === 'settings'
-		? {...model, kind: 'notes', text: `Helm runs with: ${text}.`}
-		: {...model, text: withKeys(text)};
+function describeSubject({object, acknowledged}: ListedBlocker): string | null {
+	const name = object !== null && addressPattern.test(object) && shortenAddress(object);
+	return compact([name, acknowledged && '(acknowledged)']).join(' ') || null;
 }
+
+function toRowModel(row: PlanRow): RowModel {
+	const {section, cells = [], text, style = 'plain', isNested = false, command = null, line, blocker} = row;
+	return {
+		kind: section,
+		cells,
+		isNested,
+		command,
+		heading: sectionHeadings[section] ?? null,
+		subject: blocker === undefined ? null : describeSubject(blocker),
+		...(line === undefined ? {tone: diffLineTones[style], text, diff: undefined} : toDiffRow(line)),
+	};
+}
+
+/** The remedies that the options form offers. The others have a key of their own. */
+const settingsByRemedy: Readonly<Partial<Record<Remedy, string>>> = {
+	'no-hooks': 'skip hooks',
+	'wait-legacy': 'set Wait to legacy',
+	'wait-ordered': 'set Wait to ordered',
+};
 
 /** Names every key that gets past a blocker. */
 function describeBlocker(state: FlowState, blocker: ListedBlocker): string {
@@ -189,11 +182,13 @@ function describeBlocker(state: FlowState, blocker: ListedBlocker): string {
 	const listAvailable = (blockers: readonly ListedBlocker[]) =>
 		getPlanToggles(state, blockers).filter(({unavailable = null}) => unavailable === null);
 	const general = new Set(listAvailable([]).map(({verb}) => verb));
+	const setting = blocker.remedy && settingsByRemedy[blocker.remedy];
 	const choices = [
 		...listAvailable([blocker])
 			.filter(({verb}) => !general.has(verb))
 			.map(({verb, hint}) => `${keyTable[verb].keys[0]} to ${hint}`),
 		...(blocker.code === 'lock-not-stale' && state.kind === 'plan' ? ['K if the Helm client has stopped'] : []),
+		...(setting === undefined ? [] : [`${keyTable.options.keys[0]} to ${setting}`]),
 		...(blocker.acknowledge === null ? [] : ['a to acknowledge it']),
 	];
 	return choices.length === 0
@@ -201,51 +196,7 @@ function describeBlocker(state: FlowState, blocker: ListedBlocker): string {
 		: `Press ${choices.join(', or ')}.`;
 }
 
-const formatPlanCounts = (plan: Plan): string => {
-	const {objects, prunes, policy, steps} = plan;
-	if (policy === null) {
-		const written = [
-			...new Map(steps.flatMap(({patch}) => (patch === null ? [] : [[patch.object, patch.subject]]))).values(),
-		];
-		const resourceCount = written.filter(subject => subject === 'object').length;
-		return (
-			`${resourceCount === 0 ? 'no resources changed' : `${formatCount(resourceCount, 'live resource')} changed`}; ` +
-			`${formatSafeCount(written.length - resourceCount, 'release record')} written`
-		);
-	}
-
-	const forcedFieldCount = listForcedFields(plan).length;
-	return [
-		summarizePlannedResources(objects, false),
-		...(forcedFieldCount === 0 ? [] : [`${formatCount(forcedFieldCount, 'field conflict')} forced`]),
-
-		...(prunes.length === 0 ? [] : [`${formatSafeCount(prunes.length, 'record')} deleted`]),
-	].join(' '.repeat(3));
-};
-
-function selectVerdict(
-	plan: Plan | GroupPlan,
-	{blockers, isEmpty}: PlanSummary,
-): Pick<PlanPreviewModel, 'glyph' | 'verdict'> {
-	const open = blockers.filter(({acknowledged}) => !acknowledged);
-	if (open.length > 0) {
-		const {size} = new Set(open.map(({release}) => release));
-		const extent = isGroupPlan(plan)
-			? `${size} of ${formatCount(getRemainingMembers(plan).length, 'release')} blocked`
-			: formatCount(open.length, 'blocker');
-		return {glyph: 'broken', verdict: `STOP, ${extent}`};
-	}
-
-	if (plan.unavailable !== null) {
-		return {glyph: 'attention', verdict: 'GO, but preview only'};
-	}
-
-	const go =
-		blockers.length === 0
-			? 'GO: all preflight checks passed'
-			: `GO, with ${formatCount(blockers.length, 'acknowledged blocker')}`;
-	return {glyph: 'fine', verdict: isEmpty ? 'nothing left to do' : go};
-}
+const headlineGlyphs = {good: 'fine', attention: 'attention', bad: 'broken'} as const;
 
 function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 	const {value: plan, problem, progress, busy} = state.plan;
@@ -262,29 +213,20 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 	}
 
 	const rows = getPlanRows(state);
-	const {blocker, details = [], section, cells = []} = rows[state.cursor] ?? {};
+	const {blocker, details = [], section} = rows[state.cursor] ?? {};
 	// What holds for one step must not be read as holding for the plan.
-	const texts =
-		section === 'steps' && cells.length > 0 && details.length > 0
-			? [`Step ${cells[0]}: ${details.join('; ')}`]
-			: details;
-	const keys = new Set(
-		getPreviewBindings(state).flatMap(({verb, unavailable}) => (unavailable === null ? [verb] : [])),
-	);
-	const withKeys = (text: string): string => nameKeys(text, keys);
+	const isStep = (section === 'steps' || section === 'run') && details.length > 0;
+	const texts = isStep ? [`This step: ${details.join('; ')}`] : details;
+	const {text, style} = describePlanHeadline(getPlanSummary(state)!);
 	return {
 		kind: 'planned',
-		...selectVerdict(plan, getPlanSummary(state)!),
-		digest: plan.digest.slice(0, minDigestLength),
+		glyph: headlineGlyphs[style],
+		headline: text,
 		isReplanning: busy,
 		where: isGroupPlan(plan) ? plan.where : null,
-		counts: isGroupPlan(plan) ? '' : formatPlanCounts(plan),
-		rows: rows.map(row => toRowModel(row, withKeys)),
+		rows: rows.map(row => toRowModel(row)),
 		cursor: state.cursor,
-		detail:
-			blocker === undefined
-				? texts.map(text => withKeys(text))
-				: [`${describeBlocker(state, blocker)} (Blocker ${blocker.code})`],
+		detail: blocker === undefined ? texts : [`${describeBlocker(state, blocker)} (Blocker ${blocker.code})`],
 	};
 }
 

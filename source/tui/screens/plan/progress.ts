@@ -17,7 +17,6 @@ import {explainExit} from '../../../health/logs/errors.ts';
 import type {History, Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {formatDuration} from '../../../shared/time.ts';
-import {nameKeys} from '../../keys/name-keys.ts';
 import {estimateServerTime, type ScreenContext} from '../../state/environment.ts';
 import {tonesByGlyph, withTone, type Glyph, type TonedText} from '../../state/model.ts';
 import {buildTable, type TableModel} from '../../state/table.ts';
@@ -26,7 +25,6 @@ import {formatWarnings, toLogModel, type DetailModel} from '../release/live/sele
 import {findFailingPod, getSelectedPod, listRunPods} from './pods.ts';
 import {
 	getReleaseOutcome,
-	getUndoBackupId,
 	isRunSuccessful,
 	runsHelm,
 	type FlowState,
@@ -231,10 +229,7 @@ function selectReleaseRun(state: PlanState, plan: Plan, status: RunStatus): RunC
 		phases,
 		statuses: problem === null ? selectHealth(outcome) : [],
 		factsTitle: neverStarted ? 'Cause' : 'Result',
-		facts:
-			facts.length === 0 && problem !== null
-				? problem.message.split('\n')
-				: facts.map(fact => (getUndoBackupId(state) === null ? fact : nameKeys(fact))),
+		facts: facts.length === 0 && problem !== null ? problem.message.split('\n') : facts,
 		histories: outcome === null ? [] : compareHistories(outcome),
 		foot: outcome !== null && isWatching(outcome) ? describeWatch(outcome) : warning,
 	};

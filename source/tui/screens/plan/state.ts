@@ -5,7 +5,8 @@ import type {FormattedPlan} from '../../../actions/plan/overview.ts';
 import type {Plan} from '../../../actions/plan/types.ts';
 import {describeRequest, getAction, getGroupSupport} from '../../../actions/registry.ts';
 import {isGroupOutcome, isWatching} from '../../../actions/view/progress.ts';
-import {listPlanRows, toBlockerRow, type PlanRow} from '../../../actions/view/rows.ts';
+import type {PlanRow} from '../../../actions/view/row.ts';
+import {listPlanRows, toBlockerRow} from '../../../actions/view/rows.ts';
 import {
 	canAcknowledge,
 	isGroupPlan,
@@ -48,7 +49,7 @@ type SharedState = {
 	readonly acknowledged: readonly ListedBlocker[];
 	readonly plan: LoadState<FormattedPlan | GroupPlan>;
 	readonly cursor: number;
-	/** Whether every changed field is listed. */
+	/** Whether every field, step and setting is listed. */
 	readonly expanded: boolean;
 	readonly run: LoadState<ActionOutcome | GroupOutcome>;
 	/** Local time at which the run started; null before. */
@@ -96,10 +97,15 @@ export const getReleasePlan = ({plan: {value}}: FlowState): Plan | null =>
 export const getReleaseOutcome = ({run: {value}}: FlowState): ActionOutcome | null =>
 	value === null || isGroupOutcome(value) ? null : value;
 
-export const getPlanRows = ({plan: {value}, expanded}: FlowState): readonly PlanRow[] =>
-	value === null
-		? []
-		: [...(value.unavailable === null ? [] : [toBlockerRow(value.unavailable)]), ...listPlanRows(value, expanded)];
+export function getPlanRows({plan: {value}, expanded}: FlowState): readonly PlanRow[] {
+	if (value === null) {
+		return [];
+	}
+
+	const rows = listPlanRows(value, expanded);
+	const afterRisk = rows.findLastIndex(({section}) => section === 'risk') + 1;
+	return value.unavailable === null ? rows : rows.toSpliced(afterRisk, 0, toBlockerRow(value.unavailable));
+}
 
 /** False for plans that write to the Kubernetes API directly. */
 export const runsHelm = (plan: Plan | null): plan is Plan => plan?.steps.some(({id}) => id === 'run') === true;

@@ -271,7 +271,7 @@ function handleAnswer(
 	return question === 'stop' || question === 'interrupt' ? stop(state) : undefined;
 }
 
-/** A new plan opens at its first unacknowledged blocker. */
+/** A new plan opens at its first unacknowledged blocker, or else at the top. */
 function receivePlan(state: FlowState, plan: FlowState['plan']): FlowUpdate {
 	const {value} = plan;
 	if (value === null || value === state.plan.value) {

@@ -1,6 +1,7 @@
 import type {ReactElement} from 'react';
+import {measureChangeNames} from '../../../actions/view/changes.ts';
 import {overviewLabelWidth} from '../../../diff/condense.ts';
-import {safeLiteral, safeText, type SafeText} from '../../../shared/safe-text.ts';
+import {safeLiteral, safeText} from '../../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, wrapText} from '../../../shared/text-layout.ts';
 import {renderDiffRow} from '../../components/diff.ts';
 import {clipLines, Lines, renderCursor, renderParagraph, renderPinnedLayout} from '../../components/lines.tsx';
@@ -32,20 +33,21 @@ type Layout = {
 	readonly glyphs: Glyphs;
 };
 
-const headings: Readonly<Partial<Record<Row['kind'], SafeText>>> = {
-	values: safeLiteral('Values'),
-	resources: safeLiteral('Changes'),
-	hooks: safeLiteral('Hook changes'),
-	steps: safeLiteral('Steps'),
-	notes: safeLiteral('Notes'),
-	prunes: safeLiteral('Release records to delete'),
-};
+/** The details of the selected row, with the blank line above them. */
+const minDetailRows = 3;
 
 /** The cells of a section are aligned. Each width includes the space after the cell. */
 function measureCells(rows: readonly Row[], columns: number): readonly number[] {
-	const widths = [
-		rows[0]?.kind === 'overview' ? overviewLabelWidth : rows[0]?.kind === 'resources' ? 'rejected '.length : 0,
-	];
+	if (rows[0]?.kind === 'changes') {
+		return [
+			measureChangeNames(
+				rows.flatMap(({cells}) => cells),
+				columns,
+			),
+		];
+	}
+
+	const widths = [rows[0]?.kind === 'overview' ? overviewLabelWidth : 0];
 	for (const {cells} of rows) {
 		for (const [index, cell] of cells.entries()) {
 			const width = Math.min(getDisplayWidth(cell), Math.floor(columns / 2)) + (index === 0 ? 1 : 2);
@@ -56,18 +58,24 @@ function measureCells(rows: readonly Row[], columns: number): readonly number[] 
 	return widths;
 }
 
-function renderRow(
-	row: Row,
-	widths: readonly number[],
-	selected: boolean,
-	{columns, fullColumns, glyphs}: Layout,
-): LineSpec[] {
-	const {kind, tone, cells, text, isNested, command} = row;
-	if (isNested && kind !== 'blockers' && kind !== 'overview') {
-		return renderDiffRow(row, fullColumns - 4).map((pieces, index) => ({
-			pieces: [...renderCursor(selected && index === 0, glyphs), ...pieces],
-			selected: index === 0 ? selected : undefined,
-		}));
+/** A line of a diff, beside the name of its resource if it has one. */
+function renderChange(row: Row, width: number, selected: boolean, {fullColumns, glyphs}: Layout): LineSpec[] {
+	const [name = safeLiteral('')] = row.cells;
+	const padding = width - getDisplayWidth(name);
+	const lines = renderDiffRow(row, fullColumns - width - 4).map((pieces, index) =>
+		index === 0 && padding >= 0 ? [piece(name, 'strong'), gap(padding), ...pieces] : [gap(width), ...pieces],
+	);
+	return (padding < 0 ? [[piece(name, 'strong')], ...lines] : lines).map((pieces, index) => ({
+		pieces: [...renderCursor(selected && index === 0, glyphs), ...pieces],
+		selected: index === 0 ? selected : undefined,
+	}));
+}
+
+function renderRow(row: Row, widths: readonly number[], selected: boolean, layout: Layout): LineSpec[] {
+	const {columns, glyphs} = layout;
+	const {kind, tone, cells, text, isNested, command, subject} = row;
+	if (kind === 'changes' || (isNested && kind !== 'blockers' && kind !== 'overview')) {
+		return renderChange(row, kind === 'changes' ? widths[0]! : 0, selected, layout);
 	}
 
 	const tonedCell = kind === 'releases' ? cells.length - 1 : 0;
@@ -80,13 +88,14 @@ function renderRow(
 		]),
 	];
 	const isAside = cells.length > 1;
+	const textTone = isAside ? 'quiet' : 'plain';
 	const parts = isAside ? [text] : wrapText(text, Math.max(columns - measurePieces(lead) - 3, 16));
 	return [
-		...parts.map((part, index) => ({
+		...(subject === null ? parts : [subject, ...parts]).map((part, index) => ({
 			pieces: [
 				...renderCursor(selected && index === 0, glyphs),
 				...(index === 0 ? lead : [gap(measurePieces(lead))]),
-				piece(part, isAside ? 'quiet' : 'plain'),
+				piece(part, subject !== null && index === 0 ? 'strong' : textTone),
 			],
 			selected: index === 0 ? selected : undefined,
 		})),
@@ -94,38 +103,38 @@ function renderRow(
 	];
 }
 
-/** The verdict stays on top and the details of the selected row at the bottom, while the rows scroll. */
+/** The headline stays on top and the details of the selected row at the bottom, while the rows scroll. */
 function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): LineSpec[] {
 	const {columns, height, glyphs} = layout;
 	const {rows, cursor, glyph} = model;
 	const sections = Map.groupBy(rows, ({kind}) => kind);
 	const widths = new Map(sections.entries().map(([kind, members]) => [kind, measureCells(members, columns)]));
 	const blocks = rows.map((row, index) => {
-		const heading = row.kind === rows[index - 1]?.kind ? undefined : headings[row.kind];
 		const lines = renderRow(row, widths.get(row.kind)!, index === cursor, layout);
-		const counts = row.kind === 'resources' ? [gap(3), piece(model.counts, 'quiet')] : [];
-		return heading === undefined ? lines : [blankLine, line(...renderHeading(heading).pieces, ...counts), ...lines];
+		const isMemberRow = model.where !== null && row.kind !== 'notes';
+		if (row.kind === (rows[index - 1]?.kind ?? 'risk') || isMemberRow) {
+			return lines;
+		}
+
+		return [blankLine, ...(row.heading === null ? [] : [renderHeading(row.heading)]), ...lines];
 	});
-	// Sections are set apart only if the whole plan fits.
-	const middle = blocks.flat().filter((spec, _, all) => spec !== blankLine || all.length + 7 <= height);
-	const indent = gap(glyphs.statusWidth + 2);
+	// Sections are set apart unless that alone makes the plan scroll.
+	const spaced = blocks.flat();
+	const dense = spaced.filter(spec => spec !== blankLine);
+	const room = height - 1 - (sections.has('blockers') ? minDetailRows : 0);
+	const middle = spaced.length > room && dense.length <= room ? dense : spaced;
 	const top = [
 		justifyLine(
-			[piece(safeText` ${glyphs.status[glyph]} ${model.verdict}`, tonesByGlyph[glyph])],
-			[
-				piece(safeLiteral(model.isReplanning ? 'replanning … ' : 'plan digest '), 'quiet'),
-				piece(model.digest, 'strong'),
-				gap(1),
-			],
+			[piece(safeText` ${glyphs.status[glyph]} ${model.headline}`, tonesByGlyph[glyph])],
+			model.isReplanning ? [piece(safeLiteral('replanning … '), 'quiet')] : [],
 			columns,
 		),
-		...(model.where === null ? [] : [line(indent, piece(model.where, 'strong'))]),
-		...(sections.has('resources') || model.counts === '' ? [] : [line(indent, piece(model.counts, 'quiet'))]),
+		...(model.where === null ? [] : [line(gap(glyphs.statusWidth + 2), piece(model.where, 'strong'))]),
 	];
 	// The details get two lines, or more if the plan is short.
 	const detail = clipLines(
 		model.detail.flatMap(text => renderParagraph(text, columns, {hanging: 3, tone: 'quiet'})),
-		Math.max(height - middle.length - 4, 2),
+		Math.max(height - middle.length - 4, minDetailRows - 1),
 	);
 	const bottom = height > 14 && detail.length > 0 ? [blankLine, ...detail] : [];
 	return renderPinnedLayout({top, middle, bottom}, height);

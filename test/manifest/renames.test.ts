@@ -1,0 +1,42 @@
+import {expect, it} from 'vitest';
+import {findRenames} from '../../source/manifest/renames.ts';
+import type {Mapping} from '../../source/shared/json.ts';
+
+const resource = (kind: string, name: string, rest: Mapping = {}) => ({
+	document: {kind, name, value: {kind, metadata: {name}, ...rest}},
+});
+
+type Resource = ReturnType<typeof resource>;
+
+const config = (name: string, data: Mapping): Resource => resource('ConfigMap', name, {data});
+
+const service = (name: string, port: number, app = name): Resource =>
+	resource('Service', name, {spec: {selector: {app}, ports: [{name: `tcp-${port}`, port, targetPort: port}]}});
+
+const pair = (removed: readonly Resource[], added: readonly Resource[]): readonly string[] =>
+	findRenames(removed, added).map(({before, after}) => `${before.document.name} ${after.document.name}`);
+
+it.each([
+	['a new hash', config('web-5f7c', {a: '1'}), config('web-9a1b', {b: '2'})],
+	['a first hash', config('web', {a: '1'}), config('web-9a1b', {b: '2'})],
+	['a prefix', service('web', 80), service('shop-web', 80)],
+	['another name with the same content', service('web', 80), service('storefront', 80)],
+	['a prefix, without content', resource('ServiceAccount', 'web'), resource('ServiceAccount', 'shop-web')],
+])('pairs resources that differ by %s', (_, before, after) => {
+	expect(findRenames([before], [after])).toEqual([{before, after}]);
+});
+
+it.each([
+	['kind', config('web', {a: '1'}), resource('Secret', 'web', {data: {a: '1'}})],
+	['content, despite a shared prefix', config('web-config', {a: '1'}), config('web-scripts', {b: '2'})],
+	['port', service('web', 80), service('web-metrics', 9090, 'web')],
+	['name, without content', resource('ServiceAccount', 'web'), resource('ServiceAccount', 'backup')],
+])('does not pair resources that differ in %s', (_, before, after) => {
+	expect(findRenames([before], [after])).toEqual([]);
+});
+
+it('gives each resource its best match, once', () => {
+	const removed = [config('api-1a2b', {a: '1'}), config('web-1a2b', {a: '1'}), config('old', {a: '1'})];
+	const added = [config('web-3c4d', {a: '1'}), config('api-3c4d', {a: '1'})];
+	expect(pair(removed, added)).toEqual(['api-1a2b api-3c4d', 'web-1a2b web-3c4d']);
+});
