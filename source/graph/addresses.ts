@@ -71,7 +71,7 @@ export const getCommandLine = (container: ApiObject): string =>
 			/\$[({]?(\w+)[)}]?/gu,
 			(text, variable: string) =>
 				textAt(
-					listAt(container, 'env').find(({name}) => name === variable),
+					listAt(container, 'env').findLast(({name}) => name === variable),
 					'value',
 				) ?? text,
 		);
@@ -81,7 +81,10 @@ export function listConfiguredAddresses(graph: ResourceGraph, workload: ApiObjec
 	const pod = getPodTemplate(workload);
 	const settings = getAllContainers(pod).flatMap(container => [
 		getCommandLine(container),
-		...listAt(container, 'env').map(variable => `${textAt(variable, 'name')}=${textAt(variable, 'value') ?? ''}`),
+		// Of two variables with one name, the later wins.
+		...new Map(listAt(container, 'env').map(variable => [textAt(variable, 'name'), textAt(variable, 'value')]))
+			.entries()
+			.map(([name, value]) => `${name}=${value ?? ''}`),
 	]);
 	const files = [...new Set(graph.edgesFrom(workload, 'config').flatMap(({targets}) => targets))].flatMap(config => {
 		const uses = listConfigUses(pod, getLiveObjectName(config));

@@ -312,6 +312,7 @@ export type Setting = {
 		| 'permissions'
 		| 'declaration'
 		| 'call'
+		| 'resolver'
 		| 'replacement'
 		| 'certificate'
 		| 'outside';

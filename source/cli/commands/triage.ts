@@ -1,6 +1,7 @@
 import {diagnoseRelease} from '../../actions/diagnose.ts';
 import type {TeamNotes} from '../../config/types.ts';
 import {explainLogFile} from '../../explain/collect.ts';
+import {getName} from '../../kubernetes/fields.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineValueFlag} from '../../shared/flags.ts';
@@ -127,7 +128,10 @@ const diagnose = async (
 	);
 	const ofRelease = found && {result: found.triage, target, isRelease: true, printed};
 	const workload = target?.objects.findLast(object => hasPods(object));
-	if (ofRelease !== null && (workload === undefined || needsAttention(ofRelease.result))) {
+	const isDiagnosed = found?.triage.workloads.some(
+		({kind, name}) => kind === workload?.['kind'] && name === getName(workload),
+	);
+	if (ofRelease !== null && (workload === undefined || isDiagnosed || needsAttention(ofRelease.result))) {
 		return ofRelease;
 	}
 

@@ -4,7 +4,7 @@ import {compareValues} from '../../diff/values.ts';
 import type {Release} from '../../helm/types.ts';
 import {readChartFiles} from '../../release/record/chart-files.ts';
 import {computeReleaseValues} from '../../release/record/computed-values.ts';
-import type {LocatedChange} from '../../shared/diff/change.ts';
+import type {FieldChange, LocatedChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, lookupField, type FieldPath} from '../../shared/field-path.ts';
 import {isJsonEqual, isMapping, type JsonValue} from '../../shared/json.ts';
 import {formatAge, parseTimestamp} from '../../shared/time.ts';
@@ -65,19 +65,25 @@ function formatEdit({before, after, line}: SuspectChange['edit']): string {
 export const formatChangedLine = ({edit, tiedLines}: RankedChange): string =>
 	formatEdit(edit) + (tiedLines > 1 ? `, one of ${tiedLines} changed lines` : '');
 
-/** The path of a variable already has its name. */
-const withoutName = (value: JsonValue): JsonValue =>
-	isMapping(value) && Object.keys(value).toSorted().join(' ') === 'name value' ? value['value']! : value;
+/** The path of a variable has its name, unless the name occurs twice in its list. */
+function formatVariable(value: JsonValue, path: FieldPath): string | null {
+	if (!isMapping(value) || Object.keys(value).toSorted().join(' ') !== 'name value') {
+		return formatValue(value);
+	}
+
+	const text = formatValue(value['value']!);
+	return typeof path.at(-1) === 'number' ? `${formatValue(value['name']!)}=${text}` : text;
+}
 
 /** Reduces multi-line values, such as configuration files, to the first line that differs. */
-export const formatTransition = (before: JsonValue, after: JsonValue): string =>
-	formatEdit(splitIntoEdits(formatValue(withoutName(before)), formatValue(withoutName(after)))[0]!);
+export const formatTransition = ({path, before, after}: FieldChange): string =>
+	formatEdit(splitIntoEdits(formatVariable(before, path), formatVariable(after, path))[0]!);
 
 export const formatField = (resource: ResourceReference, path: FieldPath): string =>
 	(
 		`${formatResource(resource)} ` +
 		formatFieldPath(path).replace(
-			/^spec\.(?:jobTemplate\.spec\.)?template\.(?:spec\.)?(?:containers\[[^\]]+\]\.)?/u,
+			/^spec\.(?:jobTemplate\.spec\.)?(?:template\.spec\.(?:containers\[[^\]]+\]\.)?|(?=template\.))/u,
 			'',
 		)
 	).trim();
@@ -207,7 +213,7 @@ export function describeRevisionChanges(
 			? formatChangedLine(field)
 			: field.path.length === 0 && subject !== valuePath
 				? field.change + (field.change === 'added' && !isStoredIn(release, resource) ? ' as a hook' : '')
-				: formatTransition(displayed.before, displayed.after);
+				: formatTransition(displayed);
 		return {
 			revision: revision.revision,
 			manager: null,

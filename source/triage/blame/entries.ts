@@ -60,7 +60,7 @@ function getAuthorship({time, author, edits: [edit]}: EditEntry): Authorship {
 export function describeEditedField(entry: EditEntry, field: RankedChange): Change {
 	const {suspect, path, redacted, edit, confidence, reason} = field;
 	const isLine = edit.line !== null && suspect.resource.kind !== 'Secret';
-	const change = isLine ? formatChangedLine(field) : formatTransition(redacted.before, redacted.after);
+	const change = isLine ? formatChangedLine(field) : formatTransition(redacted);
 	const parts = {subject: formatField(suspect.resource, path), transition: path.length === 0 ? 'deleted' : change};
 	return {
 		...createChange(entry.facts, getAuthorship(entry), suspect.resource, parts),
@@ -135,7 +135,7 @@ const describeRollout = (facts: Facts, {time, resource, changes}: Rollout): read
 		.map(field => {
 			const parts = isRestart(field)
 				? {subject: formatResource(resource), transition: 'restarted'}
-				: {subject: formatField(resource, field.path), transition: formatTransition(field.before, field.after)};
+				: {subject: formatField(resource, field.path), transition: formatTransition(field)};
 			return {
 				...createChange(facts, {time, author: 'Rollout', manager: null}, resource, parts),
 				path: formatFieldPath(field.path),

@@ -1,7 +1,7 @@
 /** What fails: in the release, on the way to it, and beside it. */
 import {isBatchKind} from '../../health/owned-pods.ts';
-import {evaluatePod} from '../../health/pods.ts';
-import {isPodActive, isPodReady} from '../../kubernetes/fields.ts';
+import {evaluatePod, type EvaluatedPod} from '../../health/pods.ts';
+import {isPodActive, isPodReady, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getDesiredPods} from '../../kubernetes/workloads.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
@@ -54,7 +54,10 @@ function describeSymptom({workload, pod, errors}: Symptom): string {
 	const desired = getDesiredPods(workload.live);
 	const count = ready === undefined || isBatchKind(workload.kind) ? null : `${ready}/${desired} ready`;
 	if (pod === null) {
-		return workload.health.reason ?? count ?? 'not ready';
+		const {podRejection, reason} = workload.health;
+		return count !== null && podRejection
+			? `${count}, FailedCreate: ${podRejection}`
+			: (reason ?? count ?? 'not ready');
 	}
 
 	const run = pod.containers.find(({name}) => name === pod.container)?.lastRun;
@@ -81,19 +84,25 @@ const listWorkloadFailures = (facts: Facts): readonly Failure[] =>
 		.toSorted((a, b) => b.path.length - a.path.length);
 
 /** The Services that a failing workload calls and that have no ready pod, unless their workload is listed itself. */
-const listUnservedCalls = (facts: Facts): readonly Failure[] =>
-	listSymptoms(facts).flatMap(({workload}) =>
-		listCalls(facts, workload)
-			.filter(
-				({pods, workloads}) =>
-					pods?.every(pod => !isPodReady(pod)) && !workloads.some(server => findSymptomOf(facts, server)),
-			)
-			.map(({service, pods}): Failure => ({
-				type: 'unready',
-				path: [...getFailurePaths(facts).get(workload)!, referTo(service)],
-				status: pods!.length === 0 ? 'selects no pods' : `0/${pods!.length} pods ready`,
-			})),
+function listUnservedCalls(facts: Facts): readonly Failure[] {
+	const calls = listSymptoms(facts)
+		.flatMap(({workload}) =>
+			listCalls(facts, workload).map(call => ({...call, path: getFailurePaths(facts).get(workload)!})),
+		)
+		.filter(
+			({pods, workloads}) =>
+				pods?.every(pod => !isPodReady(pod)) && !workloads.some(server => findSymptomOf(facts, server)),
+		)
+		.toSorted((a, b) => Number(b.isInError) - Number(a.isInError));
+	return Array.from(
+		Map.groupBy(calls, ({service}) => service),
+		([service, [call]]) => ({
+			type: 'unready',
+			path: [...call!.path, referTo(service)],
+			status: call!.pods!.length === 0 ? 'selects no pods' : `0/${call!.pods!.length} pods ready`,
+		}),
 	);
+}
 
 const listOtherResources = (facts: Facts): readonly Failure[] =>
 	listLiveResources(facts)
@@ -130,6 +139,16 @@ const listWarnings = (facts: Facts): readonly Failure[] =>
 			})),
 	);
 
+/** A pod stays unready while one container has finished and another, such as a sidecar, runs on. */
+function describeUnreadyPod({containers, problem, phase}: EvaluatedPod): string {
+	const main = containers.filter(({role}) => role === 'container');
+	const finished = main.find(({status}) => textAt(status, 'state.terminated.exitCode') === '0');
+	const running = main.find(({status}) => 'running' in objectAt(status, 'state'));
+	return finished && running && finished.restartPolicy !== 'Always'
+		? `container ${finished.name} has finished, but ${running.name} still runs`
+		: `${problem?.reason ?? phase}`;
+}
+
 /** A younger pod that nothing complains about is only starting. */
 const minUnreadyMs = 30_000;
 
@@ -150,7 +169,7 @@ export const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
 		}
 
 		const count = `${pods.length - unready.length}/${pods.length} ready`;
-		return [{type: 'neighbor', path: [resource], status: `${count}, ${worst.problem?.reason ?? worst.phase}`}];
+		return [{type: 'neighbor', path: [resource], status: `${count}, ${describeUnreadyPod(worst)}`}];
 	};
 
 	return [...Map.groupBy(others, pod => JSON.stringify(getPodOwner(pod))).values()].flatMap(pods => describe(pods));

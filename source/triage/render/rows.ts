@@ -252,7 +252,8 @@ function listFindingRows(scope: Scope): readonly Row[] {
 	}
 
 	const isInFailing = evidence.failing.some(({type, path}) => type !== 'event' && isSubject(scope, path.at(-1)!));
-	const isCovered = ({kind, unready}: Finding['evidence'][number]): boolean =>
+	const isCovered = ({kind, unready, what}: Finding['evidence'][number]): boolean =>
+		evidence.failing.some(({type, status}) => type === 'unready' && status.includes(what)) ||
 		kind === 'status' ||
 		(kind === 'log' && evidence.log.length > 0) ||
 		kind === 'match' ||

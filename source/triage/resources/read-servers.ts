@@ -72,7 +72,7 @@ export async function readServers(
 		? getWorkloads(facts)
 		: [];
 	const namespaces = selectNamespaces(
-		[...clients.map(({cause}) => cause.resource), ...callers],
+		clients.map(({cause}) => cause.resource),
 		[
 			...clients.flatMap(({addresses}) => addresses),
 			...callers.flatMap(({live}) => listConfiguredAddresses(own, live)),

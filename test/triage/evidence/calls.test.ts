@@ -37,6 +37,24 @@ it('lists a port that the Service lacks, even without an error', async () => {
 	expect(await listSettings({live: moved}, 'call')).toMatchObject([{summary: wording('80', '81'), isMismatch: true}]);
 });
 
+it('gives a resolver other than the default after a failed lookup', async () => {
+	const lookup = {'web-0': repeat('ERROR lookup api: no such host', 9900)};
+	const spec = {dnsPolicy: 'None', dnsConfig: {nameservers: ['192.0.2.1']}};
+	expect(await listSettings({live: serve(client, {spec}), logs: lookup}, 'resolver')).toMatchObject([
+		{summary: wording('None', '192.0.2.1')},
+	]);
+	expect(await listSettings({live: serve(client, {spec}), logs}, 'resolver')).toEqual([]);
+	expect(await listSettings({live, logs: lookup}, 'resolver')).toEqual([]);
+});
+
+it('does not take an overridden variable for an address', async () => {
+	const env = ['http://api:80', 'localhost'].map(value => ({name: 'API_URL', value}));
+	const refused = {'web-0': repeat('ERROR connection refused', 9900)};
+	const situation = {live: [...serve(workload({container: {env}})), apiService(), ...api], logs: refused};
+	expect(await listSettings(situation, 'call')).toEqual([]);
+	expect(await listSettings({live, logs: refused}, 'call')).toHaveLength(1);
+});
+
 describe('a NetworkPolicy', () => {
 	const code = 'network-policy-denies-call';
 	const recently = (policy: Manifest): Manifest =>

@@ -1,8 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import {ingress, resource, service, workload, type Manifest} from '../../support/builders/manifests.ts';
 import {at} from '../../support/builders/record.ts';
+import {wording} from '../../support/wording.ts';
 import {container, run} from '../causes/situation.ts';
-import {apiService, client, crash, denyAll, now, observe, repeat, serve, timeout, webhook} from './scene.ts';
+import {apiService, client, crash, denyAll, now, observe, repeat, serve, timeout, webhook, withEnv} from './scene.ts';
 
 const warnAbout = ({apiVersion, kind, metadata: {name}}: Manifest, time = now): Manifest =>
 	resource('v1', 'Event', `${name}-${time}`, {
@@ -18,13 +19,15 @@ it('follows the path from the entry point to the failing workload', async () => 
 	expect(evidence.failing[0]).toMatchObject({type: 'unready', path: [{kind: 'Ingress'}, {kind: 'Deployment'}]});
 });
 
-it('continues the path to a called Service that has no pods', async () => {
+it('continues the path to a called Service that has no pods, from the client that names it', async () => {
 	const {evidence} = await observe({
-		live: serve(client),
+		live: [...serve(withEnv({API_URL: 'http://api:80'}, {name: 'mailer'})), ...serve(client)],
 		outside: [apiService()],
-		logs: {'web-0': repeat(timeout, 9900)},
+		logs: {'web-0': repeat(timeout, 9900), 'mailer-0': repeat('ERROR cannot send', 9900)},
 	});
-	expect(evidence.failing[0]?.path).toMatchObject([{name: 'web'}, {kind: 'Service', name: 'api'}]);
+	expect(evidence.failing.filter(({path}) => path.at(-1)?.name === 'api')).toMatchObject([
+		{path: [{name: 'web'}, {kind: 'Service'}]},
+	]);
 });
 
 describe('warning events', () => {
@@ -52,6 +55,17 @@ describe('beside a release that works', () => {
 		const {evidence, findings} = await observe({live: serve(workload()), outside});
 		expect(evidence.failing).toMatchObject([{type: 'neighbor', path: [{kind: 'Deployment', name: 'reports'}]}]);
 		expect(findings).toEqual([]);
+	});
+
+	it('says which container keeps a finished pod running', async () => {
+		const containerStatuses = [
+			{name: 'export', ready: false, state: {terminated: {exitCode: 0, reason: 'Completed'}}},
+			{name: 'shipper', ready: true, state: {running: {}}},
+		];
+		const spec = {restartPolicy: 'Never', containers: containerStatuses.map(({name}) => ({name}))};
+		const outside = run(reports, {spec, status: {containerStatuses}});
+		const {evidence} = await observe({live: serve(workload()), outside});
+		expect(evidence.failing).toMatchObject([{status: wording('export', 'shipper')}]);
 	});
 
 	it('ignores a pod that is only starting', async () => {

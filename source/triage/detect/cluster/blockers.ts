@@ -144,11 +144,12 @@ const checkRejectedPods = (facts: Facts): readonly Cause[] => {
 		meaning:
 			'All resources were applied. The controller keeps retrying and creates the pods as soon as the cluster admits them.',
 		evidence: [
-			...rejected.map(({object}) =>
-				createEvidence(`${formatResource(object)}: ${describeUnreadyReason(object)}`, object.address),
-			),
+			...rejected.map(({object}) => ({
+				...createEvidence(`${formatResource(object)}: ${describeUnreadyReason(object)}`, object.address),
+				unready: {kind: object.kind, name: object.name},
+			})),
 			...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
-			last === null ? null : buildStatusEvidence(last),
+			last === null ? null : {...buildStatusEvidence(last), kind: 'status'},
 		],
 		fixes: [
 			isFailed

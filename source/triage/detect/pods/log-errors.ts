@@ -74,7 +74,7 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 
 	const earlier = earlierLogs.find(item => continuesTrend(trend, item));
 	const earlierSince = earlier?.find(entry => isApplicationError(entry))?.time ?? null;
-	const isPast = endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time);
+	const isPast = endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time, startedAt);
 	const support = trend.isSustained && !isPast ? findSupport(trend, entries, earlierLogs) : null;
 	// Old errors are still an incident if little else happens, unless the application has lived with them for a day.
 	const isOutage =

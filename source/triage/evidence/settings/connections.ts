@@ -1,16 +1,19 @@
 /** What stands between a workload and the Services that it calls. */
 import {listDenyingPolicies, listPoliciesDenyingDns} from '../../../graph/network-policies.ts';
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
-import {getNamespace, isPodActive, isPodReady, listAt, textAt} from '../../../kubernetes/fields.ts';
-import {formatCount} from '../../../shared/format.ts';
+import {getNamespace, isPodActive, isPodReady, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {getStringList} from '../../../kubernetes/object-fields.ts';
+import {compact} from '../../../shared/compact.ts';
+import {formatCount, joinWithAnd} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatNames, formatResource, toReference} from '../../causes/cause.ts';
+import {nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {isUnavailableError} from '../../resources/dependencies.ts';
 import type {Facts, Workload, Setting} from '../../types.ts';
 import {getPodOwner, getWideGraph, listCalls, referTo, type Call} from '../calls.ts';
 import {getNamespaceLabels, listPodsOrTemplate} from '../outside.ts';
-import {findSymptomOf} from '../symptoms.ts';
+import {findSymptomOf, type Symptom} from '../symptoms.ts';
 
 export type Denial = {
 	readonly policies: readonly ApiObject[];
@@ -101,12 +104,14 @@ function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setti
 	const failed = isUnnamedFailure && calls.length <= maxCallsWithoutAddress ? calls : named;
 	return calls.flatMap(call => {
 		const mismatch = findMismatch(facts, workload, call);
-		if (mismatch === null && !failed.includes(call)) {
+		// A server that fails too is on the path under Failing, which says more.
+		const isOnPath = call.workloads.some(server => findSymptomOf(facts, server));
+		if (mismatch === null && (!failed.includes(call) || isOnPath)) {
 			return [];
 		}
 
 		// An address in the configuration need not be in use.
-		const verb = failed.includes(call) ? 'calls' : 'is set to call';
+		const verb = named.includes(call) ? 'calls' : 'is set to call';
 		return {
 			topic: 'call',
 			resource: toReference(workload),
@@ -114,6 +119,26 @@ function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setti
 			isMismatch: mismatch !== null,
 		};
 	});
+}
+
+/** Says how the pods of a workload resolve names, if a lookup has failed. */
+export function describeResolver(_facts: Facts, {workload, messages}: Symptom): readonly Setting[] {
+	const pod = listPodsOrTemplate(workload)[0]!;
+	const policy = textAt(pod, 'spec.dnsPolicy') ?? 'ClusterFirst';
+	const servers = getStringList(objectAt(pod, 'spec.dnsConfig'), 'nameservers');
+	const isOnHostNetwork = textAt(pod, 'spec.hostNetwork') === 'true';
+	const isDefault = policy === 'ClusterFirst' && servers.length === 0 && !isOnHostNetwork;
+	if (isDefault || !messages.some(message => nameResolutionErrorPattern.test(message))) {
+		return [];
+	}
+
+	const parts = compact([
+		`dnsPolicy ${policy}`,
+		isOnHostNetwork && 'hostNetwork',
+		servers.length > 0 && `nameserver ${servers.join(', ')}`,
+	]);
+	const summary = `Resolves names with ${joinWithAnd(parts)}`;
+	return [{topic: 'resolver', resource: toReference(workload), summary, isMismatch: false}];
 }
 
 export const describeCalls = (facts: Facts): readonly Setting[] =>

@@ -6,7 +6,7 @@ import {referTo} from '../calls.ts';
 import {listCertificates} from '../certificates.ts';
 import {listOutsideActors} from '../outside.ts';
 import {listSymptoms} from '../symptoms.ts';
-import {describeCalls} from './connections.ts';
+import {describeCalls, describeResolver} from './connections.ts';
 import {describeProbe, describeReplacement, describeUser} from './containers.ts';
 import {describePodDifferences} from './pod-differences.ts';
 import {describeMissingReferences, describePermissions} from './references.ts';
@@ -17,6 +17,7 @@ const symptomRules = [
 	describeProbe,
 	describeUser,
 	describePermissions,
+	describeResolver,
 	describePodDifferences,
 	describeReplacement,
 ];
