@@ -5,7 +5,7 @@ import clusterConfig from './vitest.cluster.config.ts';
 export default defineConfig(environment => ({
 	test: {
 		...clusterConfig(environment).test,
-		include: [`test/node/${environment.mode === 'quick' ? '{end-to-end,isolation}' : '*'}.test.ts`],
+		include: [`test/node/${environment.mode === 'quick' ? '{end-to-end,evidence,isolation}' : '*'}.test.ts`],
 		globalSetup: ['test/node/harness/global-setup.ts'],
 		testTimeout: 600_000,
 	},

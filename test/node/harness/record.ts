@@ -100,9 +100,16 @@ export const writeScenario = async (
 	);
 };
 
-/** With `RECORD=1`, replaces `fixtures/real/NAME`. */
+/** With `RECORD=1`, replaces `fixtures/real/NAME`. Cluster-scoped resources are kept if they are named after the trial. */
 export const record = async (trial: Trial, name: string, namespaces = [trial.namespace]): Promise<void> => {
-	if (process.env['RECORD'] === '1') {
-		await writeScenario(await openApi(trial.kubeconfig), path.join('fixtures/real', name), {namespaces});
+	if (process.env['RECORD'] !== '1') {
+		return;
 	}
+
+	const api = await openApi(trial.kubeconfig);
+	const lists = await Promise.all(
+		['namespaces', 'mutatingwebhookconfigurations'].map(async plural => api.list<Item>(plural, null)),
+	);
+	const clusterScoped = lists.flat().filter(({metadata}) => metadata.name.startsWith(trial.namespace));
+	await writeScenario(api, path.join('fixtures/real', name), {namespaces, clusterScoped});
 };

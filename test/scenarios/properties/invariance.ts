@@ -1,5 +1,6 @@
 /** A diagnosis must not depend on details that are unrelated to the failure. */
 import {expect} from 'vitest';
+import type {Triage} from '../../../source/triage/types.ts';
 import {
 	addHarmlessChange,
 	crashLoopPhases,
@@ -8,7 +9,16 @@ import {
 	renameEverything,
 	setCrashLoopPhase,
 } from './mutations.ts';
-import {diagnose, summarize, type DiagnosedRecording} from './recordings.ts';
+import {diagnose, summarize as summarizeFinding, type DiagnosedRecording} from './recordings.ts';
+
+/** Adds the timeline entries that are marked as blamed, other than as a mere candidate. */
+function summarize(triage: Triage) {
+	const entries = triage.evidence.timeline
+		.filter(({changes}) => changes.some(({isBlamed, confidence}) => isBlamed && confidence !== 'cannot-tell'))
+		.map(({source, revision, release}) => ({source, revision, isInOtherRelease: release !== null}));
+	const isReported = triage.findings.some(({severity}) => severity !== 'info');
+	return {...summarizeFinding(triage), entries: isReported ? entries : []};
+}
 
 export async function expectInvariantDiagnosis({folder, scenario, diagnoses}: DiagnosedRecording): Promise<void> {
 	const rename = createRenamer(scenario);
