@@ -156,8 +156,10 @@ function findNameClues(field: SuspectChange, error: ParsedError): readonly Clue[
 	// Two letters mean something if both sides write them as a word, as in DB_HOST.
 	const isAbbreviation = (word: string): boolean => word.length === 2 && !commonWords.has(word);
 	// So do common words, if the error has several of them.
-	const hasSeveral = new Set(words.filter(word => word.length > 3 && error.words.includes(word))).size > 1;
-	const shared = words.filter(word => (hasSeveral || isDistinctive(word) || isAbbreviation(word)) && weigh(word) > 0);
+	const inError = new Set(words.filter(word => word.length > 3 && error.words.includes(word)));
+	const isTelling = (word: string): boolean =>
+		isDistinctive(word) || isAbbreviation(word) || (inError.size > 1 && inError.has(word));
+	const shared = words.filter(word => isTelling(word) && weigh(word) > 0);
 	return shared.map(word => ({
 		score: (weigh(word) * shared.length) / words.length,
 		reason: `the error mentions ${word}`,

@@ -153,7 +153,7 @@ function describeUnreadyPod({containers, problem, phase}: EvaluatedPod): string 
 const minUnreadyMs = 30_000;
 
 /** Lists the workloads in the release's namespace that it does not own, and that have pods that are not ready. */
-export const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
+const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
 	const own = new Set(getWorkloads(facts).flatMap(({pods}) => pods ?? []));
 	const others = getWideGraph(facts)
 		.list('Pod', getTargetNamespace(facts.release))

@@ -8,7 +8,7 @@ import {isSameResource} from '../facts/workloads.ts';
 import type {Failure, Finding, LogGroup, ReleaseEvidence, ResourceReference, TimelineEvent, Triage} from '../types.ts';
 import {affectsUsers} from '../verdict.ts';
 
-export const sectionLabels = [
+const sectionLabels = [
 	'Impact',
 	'Evidence',
 	'Failing',

@@ -1,7 +1,7 @@
 /** What stands between a workload and the Services that it calls. */
 import {listDenyingPolicies, listPoliciesDenyingDns} from '../../../graph/network-policies.ts';
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
-import {getNamespace, isPodActive, isPodReady, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
+import {getName, getNamespace, isPodActive, isPodReady, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {compact} from '../../../shared/compact.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
@@ -14,6 +14,14 @@ import type {Facts, Workload, Setting} from '../../types.ts';
 import {getPodOwner, getWideGraph, listCalls, referTo, type Call} from '../calls.ts';
 import {getNamespaceLabels, listPodsOrTemplate} from '../outside.ts';
 import {findSymptomOf, type Symptom} from '../symptoms.ts';
+
+/** Prefers the pod that fails, because during a rollout the others have other labels and settings. */
+function findClientPod(facts: Facts, workload: Workload): ApiObject {
+	const symptom = findSymptomOf(facts, workload);
+	const name = symptom?.pod?.name ?? symptom?.errors?.log.source.pod;
+	const pods = listPodsOrTemplate(workload);
+	return pods.find(pod => getName(pod) === name) ?? pods[0]!;
+}
 
 export type Denial = {
 	readonly policies: readonly ApiObject[];
@@ -28,7 +36,7 @@ export function findDenial(facts: Facts, workload: Workload, {service, port, pod
 	const policies = graph
 		.list('NetworkPolicy')
 		.filter(policy => graph.isListed('NetworkPolicy', getNamespace(policy)));
-	const client = findSymptomOf(facts, workload)?.pod?.live ?? listPodsOrTemplate(workload)[0]!;
+	const client = findClientPod(facts, workload);
 	const all = listAt(service, 'spec.ports');
 	const ports = port === null ? all : all.filter(item => textAt(item, 'port') === port);
 	const denials = (pods ?? []).map(server =>
@@ -122,8 +130,8 @@ function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setti
 }
 
 /** Says how the pods of a workload resolve names, if a lookup has failed. */
-export function describeResolver(_facts: Facts, {workload, messages}: Symptom): readonly Setting[] {
-	const pod = listPodsOrTemplate(workload)[0]!;
+export function describeResolver(facts: Facts, {workload, messages}: Symptom): readonly Setting[] {
+	const pod = findClientPod(facts, workload);
 	const policy = textAt(pod, 'spec.dnsPolicy') ?? 'ClusterFirst';
 	const servers = getStringList(objectAt(pod, 'spec.dnsConfig'), 'nameservers');
 	const isOnHostNetwork = textAt(pod, 'spec.hostNetwork') === 'true';
