@@ -184,7 +184,7 @@ describe('triage', () => {
 				...findings.flatMap(({options: findingOptions}) => list(findingOptions)),
 				...list([result['recommended']].filter(value => value !== null)),
 			];
-			expectIn(listKeySets(options), ['id,title,risk,command,needs,effect,undo']);
+			expectIn(listKeySets(options), ['id,title,risk,command,guidedCommand,needs,effect,undo,guess']);
 			expectIn(
 				options.map(({id}) => id),
 				optionIds,
