@@ -25,6 +25,8 @@ type Clue = {readonly score: number; readonly reason: string};
 const maxLikelyChanges = 2;
 const maxTextLength = 4000;
 
+const asOnlyChange = {confidence: 'likely', reason: 'it is the only change to the failing container'} as const;
+
 const isDistinctive = (token: string): boolean =>
 	(token.length > 2 || /^\d\w$/u.test(token)) && !commonWords.has(token);
 
@@ -336,7 +338,8 @@ function scoreChange(
 			? [{score: weights.detected.field, reason: 'it changes the failing setting'}]
 			: []),
 	];
-	const slip = findSlip(field);
+	// Of a rename that broke a reference, the removal of the old name is the half that the reference misses.
+	const slip = regression !== undefined && path.length === 0 ? null : findSlip(field);
 	const prior = slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : weights.slip;
 	const stated = clues.filter(({reason}) => reason !== '');
 	return {
@@ -372,25 +375,28 @@ export function rankChanges<Field extends SuspectChange>(
 		return ranked.map(field => ({...field, confidence: ranked.length === 1 ? 'certain' : 'likely'}));
 	}
 
+	// A program that rejects a new variable names it, so one that nothing mentions yields to any other change.
+	const inputs = ranked.filter(field => field.suspect.relation !== 'neighbor' || findSlip(field) !== null);
+	const others = inputs.filter(field => !isUnmentionedNewVariable(field));
+	const risky = others.filter(({score}) => score > 0);
+	const isOnlyChange = ({score, suspect}: Omit<RankedChange, 'confidence'>): boolean =>
+		(risky.length > 0 ? others : inputs).length === 1 && score > 0 && suspect.relation !== 'neighbor';
 	const threshold = Math.max(thresholds.likely, (ranked[0]?.score ?? 0) * thresholds.closeRatio);
 	const likely = ranked.filter(({score}) => score >= threshold);
 	if (likely.length > 0) {
 		// The kind of failure alone cannot choose between unrelated settings.
 		const isAmbiguous = likely[0]!.score < thresholds.specific && likely.length > maxLikelyChanges;
-		return likely.map(field => ({
-			...field,
-			confidence: isAmbiguous || field.isOnlyOfKind ? 'cannot-tell' : 'likely',
-		}));
+		return likely.map(field =>
+			field.isOnlyOfKind && isOnlyChange(field)
+				? {...field, ...asOnlyChange}
+				: {...field, confidence: isAmbiguous || field.isOnlyOfKind ? 'cannot-tell' : 'likely'},
+		);
 	}
 
-	// A program that rejects a new variable names it, so one that nothing mentions yields to any other change.
-	const inputs = ranked.filter(field => field.suspect.relation !== 'neighbor' || findSlip(field) !== null);
-	const others = inputs.filter(field => !isUnmentionedNewVariable(field));
-	const risky = others.filter(({score}) => score > 0);
 	const candidates = risky.length > 0 ? risky : inputs;
 	return candidates.map(field =>
-		(risky.length > 0 ? others : inputs).length === 1 && field.score > 0 && field.suspect.relation !== 'neighbor'
-			? {...field, confidence: 'likely', reason: 'it is the only change to the failing container'}
+		isOnlyChange(field)
+			? {...field, ...asOnlyChange}
 			: {...field, confidence: 'cannot-tell', reason: findSlip(field) ?? 'nothing in the error points at it'},
 	);
 }

@@ -303,7 +303,6 @@ threading.Thread(target=work).start()`;
 		},
 		headline: /StatefulSet\/db.*invalid permissions/v,
 		change: /fsGroup/v,
-		isCandidate: true,
 		fix: /chmod/v,
 		needsManualFix: true,
 	},

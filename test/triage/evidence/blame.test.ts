@@ -27,6 +27,15 @@ describe('between a revision and an edit of the failing workload', () => {
 	});
 });
 
+it.each(['FATAL assertion failed', "ModuleNotFoundError: No module named 'faiss'"])(
+	'blames the only change to a container that fails with %s',
+	async error => {
+		const logs = {'web-0': repeat(error, 9981, 9981)};
+		const {findings} = await observe({before: [workload()], live: crash(workload({tag: '2'})), logs});
+		expect(findings[0]?.changes).toMatchObject([{revision: 2, confidence: 'likely'}]);
+	},
+);
+
 describe('an edit of the server', () => {
 	const observeEditAt = async (time: number) =>
 		observe({
