@@ -42,8 +42,11 @@ export const summarizeDescription = ({description}: Revision): string => {
 	return line === '' ? 'no description' : line;
 };
 
-export const buildStatusEvidence = (revision: Revision): Evidence =>
-	createRecordEvidence(revision, `${revision.status ?? 'no status'}: ${summarizeDescription(revision)}`);
+/** After a success, the description only repeats the status. */
+export const buildStatusEvidence = (revision: Revision): Evidence => ({
+	...createRecordEvidence(revision, `${revision.status ?? 'no status'}: ${summarizeDescription(revision)}`),
+	...((revision.status === 'deployed' || revision.status === 'uninstalled') && {kind: 'status'}),
+});
 
 /** Keeps the first items and counts the rest: `3 more differences`. */
 export const limitEvidence = (
@@ -65,7 +68,10 @@ export const buildAnomalyEvidence = ({code, message, revisions}: Anomaly): Evide
 export const buildLatestRevisionEvidence = (last: Revision | null): Evidence =>
 	last === null
 		? createRecordEvidence(null, 'Helm finds no readable record of this release')
-		: createRecordEvidence(last, `latest revision according to Helm: ${last.status ?? 'no status'}`);
+		: {
+				...createRecordEvidence(last, `latest revision according to Helm: ${last.status ?? 'no status'}`),
+				kind: 'status',
+			};
 
 /** Examples: `41 min`, `at least 41 min`. Returns null if the age is unknown. */
 export const formatRevisionAge = (revision: Revision, {now, nowIsFloor}: Facts): string | null => {
@@ -78,10 +84,8 @@ export const formatRevisionAge = (revision: Revision, {now, nowIsFloor}: Facts):
 
 export const buildStatusAgeEvidence = (revision: Revision, facts: Facts): Evidence => {
 	const age = formatRevisionAge(revision, facts);
-	return createRecordEvidence(
-		revision,
-		`${revision.status} for ${age === null ? 'an unknown time' : `${age} (server time)`}`,
-	);
+	const duration = age === null ? 'an unknown time' : `${age} (server time)`;
+	return {...createRecordEvidence(revision, `${revision.status} for ${duration}`), kind: 'status'};
 };
 
 export const buildDeployedEvidence = (deployed: Revision | null): Evidence =>

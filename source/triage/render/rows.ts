@@ -1,5 +1,5 @@
 /** Turns the evidence into rows for a screen, each with a priority that decides whether there is room for it. */
-import {formatCount, joinWithAnd} from '../../shared/format.ts';
+import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../shared/time.ts';
 import {formatResource} from '../causes/cause.ts';
 import {formatChange} from '../changes.ts';
@@ -49,6 +49,10 @@ type Scope = {
 const isSubject = ({finding}: Scope, resource: ResourceReference): boolean =>
 	finding?.cause !== undefined && isSameResource(finding.cause.resource, resource);
 
+/** Without a problem of its own, what surrounds the release is the best lead. */
+const hasOwnProblem = ({isFailing, finding}: Scope): boolean =>
+	isFailing || (finding !== undefined && finding.severity !== 'info');
+
 const maxPathLength = 3;
 const maxMessageLength = 300;
 
@@ -92,7 +96,9 @@ function listFailingRows(scope: Scope): readonly Row[] {
 	const text = `Not ready in this namespace: ${joinWithAnd(neighbors, scope.isFull ? Infinity : 2)}`;
 	return [
 		...rows.toSorted((a, b) => Math.min(a.priority, 99) - Math.min(b.priority, 99)),
-		...(neighbors.length === 0 ? [] : [{section: 'Beside', priority: scope.isFailing ? 3.5 : 0, text} as const]),
+		...(neighbors.length === 0
+			? []
+			: [{section: 'Beside', priority: hasOwnProblem(scope) ? 3.5 : 0, text} as const]),
 	];
 }
 
@@ -240,7 +246,7 @@ function listSettingRows(scope: Scope): readonly Row[] {
 				text: isNamed ? summary : `${formatResource(resource)}: ${summary}`,
 			};
 		}),
-		...(names.length === 0 ? [] : [{section: 'Beside', priority: scope.isFailing ? 7 : 0, text} as const]),
+		...(names.length === 0 ? [] : [{section: 'Beside', priority: hasOwnProblem(scope) ? 7 : 0, text} as const]),
 	];
 }
 
@@ -277,7 +283,10 @@ function listFindingRows(scope: Scope): readonly Row[] {
 					kind === 'statement' || kind === 'activity'
 						? 0
 						: (finding.cause === undefined ? 0.4 : 1.2) * (index + 1),
-				text: revision === null && kind !== 'statement' ? what : `${where}: ${what}`,
+				text:
+					(revision === null && kind !== 'statement') || what.startsWith(capitalize(where))
+						? what
+						: `${where}: ${what}`,
 				revision,
 			}),
 		),

@@ -45,6 +45,12 @@ describe('Triage tab', () => {
 		await ui.see(screen('evidence'), 'exit code 137');
 	});
 
+	it('does not predict that the rollback that it recommends will stay pending', async () => {
+		const {ui} = await openDemo('data/postgres');
+		ui.press('fold');
+		await ui.see(screen('evidence'), 'until this lock is cleared');
+	});
+
 	it('does not call a release with old configuration blocked', async () => {
 		const {ui} = await openDemo('search/suggest');
 		expect(await ui.frame()).toMatch(/^.* at risk /v);

@@ -143,7 +143,7 @@ function adviseOnRollback(facts: Facts, pending: Revision): LockAdvice {
 	const best = retry === null || warning !== null ? 'mark-failed' : 'rollback';
 	return {
 		rule: 'pending-rollback',
-		meaning: `Helm rejects every upgrade of ${facts.release.name}. Another rollback will also stay pending until the cause is fixed.`,
+		meaning: `Helm rejects every upgrade of ${facts.release.name} until this lock is cleared.`,
 		evidence: repeated === null ? [] : [createRecordEvidence(null, repeated)],
 		fixes: [retry, ...offerStatusChanges(facts, pending)],
 		best: facts.lock?.verdict === 'final-write-lost' ? 'complete' : best,

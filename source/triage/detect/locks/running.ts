@@ -92,7 +92,13 @@ const buildInProgressFinding = (facts: Facts, operation: RunningOperation): read
 			: formatInProgressAdvice(operation),
 		evidence: [
 			buildStatusAgeEvidence(revision, facts),
-			createRecordEvidence(revision, `considered stale after ${formatShortDuration(threshold, 'sentence')}`),
+			{
+				...createRecordEvidence(
+					revision,
+					`considered stale after ${formatShortDuration(threshold, 'sentence')}`,
+				),
+				kind: 'status',
+			},
 			...buildWriterEvidence(revision),
 			...(isUninstall ? [] : [...buildLiveEvidence(facts), ...buildHookEvidence(facts, revision)]),
 			...buildClientEvidence(facts, revision),

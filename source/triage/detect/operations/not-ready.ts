@@ -61,7 +61,7 @@ export const detectNotReady: Detector = facts => {
 			: 'The rollout may still be in progress.',
 		evidence: [
 			...buildUnreadyEvidence(facts),
-			createRecordEvidence(last, 'deployed according to Helm'),
+			{...createRecordEvidence(last, 'deployed according to Helm'), kind: 'status'},
 			...buildMatchEvidence(facts),
 		],
 		fixes: [offerLastGoodRevision(facts, `This helps only if revision ${last.revision} caused the problem.`)],

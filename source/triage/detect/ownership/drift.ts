@@ -192,7 +192,7 @@ export const detectDrift: Detector = facts => {
 		evidence: [
 			...limitEvidence(lines, maxListedDifferences, 'differences'),
 			...buildUnreadyEvidence(facts),
-			createRecordEvidence(last, 'deployed according to Helm'),
+			{...createRecordEvidence(last, 'deployed according to Helm'), kind: 'status'},
 		],
 		fixes: [
 			keep === null && !isSingleEdit

@@ -50,14 +50,12 @@ function fitChoices(blocks: readonly LineSpec[][], height: number): readonly Lin
 const renderCount = (shown: number, total: number) =>
 	piece(shown < total ? safeText` (${shown} of ${total})` : safeLiteral(''), 'quiet');
 
-/** Part of a command could be copied by mistake, so it is shown whole or not at all. */
+/** The effect can hold a warning, so it comes first. Part of a command could be copied by mistake. */
 function renderDetail({detail, command}: Model, height: number, {columns}: Layout): LineSpec[] {
 	const text = detail.flatMap(part => renderParagraph(part, columns, {indent: detailIndent, tone: 'quiet'}));
 	const shell =
 		command === null ? [] : renderParagraph(command, columns, {indent: detailIndent, hanging: 7, tone: 'progress'});
-	return Math.min(text.length, 2) + shell.length <= height
-		? [...clipLines(text, height - shell.length), ...shell]
-		: clipLines(text, height);
+	return text.length + shell.length <= height ? [...text, ...shell] : clipLines(text, height);
 }
 
 function renderOptions(model: Model, height: number, layout: Layout): LineSpec[] {

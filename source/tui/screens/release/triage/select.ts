@@ -2,7 +2,7 @@ import {getTeamNoteLines} from '../../../../config/types.ts';
 import {stateStyles} from '../../../../health/release-state.ts';
 import {formatReleaseAddress} from '../../../../release/address.ts';
 import {compact} from '../../../../shared/compact.ts';
-import {capitalize} from '../../../../shared/format.ts';
+import {capitalize, formatCount} from '../../../../shared/format.ts';
 import {formatShortDuration} from '../../../../shared/time.ts';
 import {formatNeeds} from '../../../../triage/prerequisites.ts';
 import {listRows, type Row} from '../../../../triage/render/rows.ts';
@@ -49,7 +49,11 @@ export type TriageModel = {
 	readonly command: string | null;
 	readonly also: readonly ChoiceModel[];
 	/** The panes on the right of a wide terminal. */
-	readonly side: {readonly live: LiveModel | null; readonly log: EvidenceModel} | null;
+	readonly side: {
+		readonly live: LiveModel | null;
+		readonly logTitle: string;
+		readonly log: EvidenceModel | null;
+	} | null;
 };
 
 /** The finding needs about 80 columns, and the resource table 70. */
@@ -86,6 +90,11 @@ function listHealthRows({log}: ReleaseState, triage: Triage): readonly LabelledR
 }
 
 function listLeadingRows(state: ReleaseState, triage: Triage, finding: Finding | null): readonly LabelledRow[] {
+	const [latest] = triage.match;
+	if (latest !== undefined && isLockQuestion(state) && triage.lock !== null) {
+		return [toRow('Rollout', `${latest.ready} of ${formatCount(latest.objects, 'resource')} ready`)];
+	}
+
 	const isRemark = finding === null || (finding.severity === 'info' && triage.state.name === 'working');
 	return isRemark ? listHealthRows(state, triage) : [];
 }
@@ -218,7 +227,8 @@ export function selectTriage(state: ReleaseState, context: ScreenContext): Triag
 		...choices,
 		side: live && {
 			live: live.kind === 'live' ? live : null,
-			log: toEvidenceModel(listLogPaneRows(rows, triage, finding)),
+			logTitle: finding?.quote === undefined ? 'Log' : 'Other log lines',
+			log: triage.evidence.log.length === 0 ? null : toEvidenceModel(listLogPaneRows(rows, triage, finding)),
 		},
 	};
 }

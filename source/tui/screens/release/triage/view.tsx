@@ -42,13 +42,13 @@ function renderHeadline({glyph, tone, title, aside, watch}: Model, {columns, gly
 /** The blamed change, what fails and the team's notes. They leave the options only a few rows if necessary. */
 const essentialPriority = 1.1;
 const minChoiceRows = 5;
-/** Rows up to this priority can take half of the screen. */
+/** Rows up to this priority get at least a third of the screen. */
 const usefulPriority = 2.25;
 
 const countReservedRows = ({evidence}: Model, free: number, layout: Layout): number =>
 	Math.max(
 		Math.min(measureEvidence(evidence, essentialPriority, layout), free - minChoiceRows),
-		Math.min(measureEvidence(evidence, usefulPriority, layout), Math.floor(free / 2)),
+		Math.min(measureEvidence(evidence, usefulPriority, layout), Math.ceil(free / 3)),
 	);
 
 function renderTriage(model: Model, height: number, layout: Layout): LineSpec[] {
@@ -61,18 +61,18 @@ function renderTriage(model: Model, height: number, layout: Layout): LineSpec[] 
 	return [...headline, ...space, ...(evidence.length === 0 ? [] : [...evidence, ...space]), ...choices];
 }
 
-/** The log is shown as grouped lines, or if the diagnosis has none to add, as the end of the pod's log. */
-function renderSide({live, log}: NonNullable<Model['side']>, height: number, layout: Layout): LineSpec[] {
+/** If the diagnosis has no log lines, the end of the pod's log takes their place. */
+function renderSide({live, logTitle, log}: NonNullable<Model['side']>, height: number, layout: Layout): LineSpec[] {
 	const {columns, glyphs} = layout;
-	const table = live === null ? [] : renderResources(live, columns, Math.floor(height / 2), glyphs);
-	const top = [renderPaneTitle(safeLiteral('Live'), columns), ...table, blankLine];
+	const table = live && renderResources(live, columns, Math.floor(height / 2), glyphs);
+	const top = table === null ? [] : [renderPaneTitle(safeLiteral('Live'), columns), ...table, blankLine];
 	const rows = height - top.length;
-	if (log.rows.length === 0) {
+	if (log === null) {
 		return [...top, ...renderLog(live?.log ?? null, columns, rows)];
 	}
 
 	const lines = renderEvidence(log, rows - 1, {...layout, hasLabels: false});
-	return [...top, renderPaneTitle(safeLiteral('Log'), columns), ...lines];
+	return lines.length === 0 ? top : [...top, renderPaneTitle(logTitle, columns), ...lines];
 }
 
 export function TriageView({model, columns, height}: ViewProperties<TriageModel>): ReactElement {
@@ -81,7 +81,7 @@ export function TriageView({model, columns, height}: ViewProperties<TriageModel>
 		<SplitPane
 			main={(width, rows, glyphs) => renderTriage(model, rows, {columns: clampToReadableWidth(width), glyphs})}
 			detail={side && ((width, rows, glyphs) => renderSide(side, rows, {columns: width, glyphs}))}
-			share={0.55}
+			share={0.52}
 			columns={columns}
 			height={height}
 		/>
