@@ -79,8 +79,9 @@ describe('recommendations', () => {
 
 	it('leaves the lock of a dead controller to its successor', async () => {
 		const {triage} = await openRecording('controller-killed');
-		const {recommended} = await triage('web --client-dead=killed');
-		expect(recommended?.command).toEqual(wording());
+		const {recommended, findings} = await triage('web --client-dead=killed');
+		expect(recommended).toBeNull();
+		expect(findings[0]?.options[0]?.command).toEqual(wording());
 	});
 
 	it('only reminds of the suspension after a rollback', async () => {
@@ -181,8 +182,8 @@ describe('Argo CD', () => {
 
 	it('points to the diagnosis of an unready workload', async () => {
 		const {triage} = await openRecording('suspended', {added: [tracked, application], denied: 'Application'});
-		const {recommended, unknown} = await triage('store/kiosk');
-		expect(recommended?.command).toMatch(/^helm-triage triage deployment\/front .*--namespace=store/v);
+		const {findings, unknown} = await triage('store/kiosk');
+		expect(findings[0]?.options[0]?.command).toMatch(/^helm-triage triage deployment\/front .*--namespace=store/v);
 		expect(unknown.map(({verb}) => verb)).toContain('list applications.argoproj.io');
 	});
 

@@ -132,9 +132,6 @@ export function formatKubectlTarget({apiVersion, kind, name}: ObjectName): strin
 	return `${kind.toLowerCase()}${group.includes('.') ? `.${group}` : ''}/${name}`;
 }
 
-export const buildDescribeCommand = (facts: Facts, resource: ObjectName): OptionCommand =>
-	buildKubectlCommand(facts, ['describe', formatKubectlTarget(resource)], resource.namespace);
-
 export const usesServerSideApply = ({history}: Facts): boolean =>
 	getLastRevision(history)?.record.decoded?.release?.applyMethod === 'ssa';
 

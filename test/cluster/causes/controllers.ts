@@ -177,7 +177,7 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 	async 'a provisioner that does nothing'({
 		createClusterResources,
 		deploy,
-		follow,
+		expectCause,
 		skipGracePeriods,
 		trial: {namespace},
 	}) {
@@ -197,13 +197,13 @@ export const controllerIncidents: Readonly<Record<string, Incident>> = {
 		await expectCause('claim-not-mounted');
 		await deploy([claimUser, claim(spec)]);
 	},
-	'a lost volume': withBoundClaim(async ({trial, follow}) => {
+	'a lost volume': withBoundClaim(async ({trial, expectCause}) => {
 		await trial.kubectl(['delete', `pv/${trial.namespace}`, '--wait=false']);
 		await trial.kubectl(['patch', `pv/${trial.namespace}`, removeFinalizers]);
 		await expectCause('volume-lost');
 		await apply(trial, volume(trial.namespace, {}));
 	}),
-	'a failed resize': withBoundClaim(async ({setStatus, follow}) => {
+	'a failed resize': withBoundClaim(async ({setStatus, expectCause}) => {
 		await setStatus('pvc/data', condition('ControllerResizeError', 'True', 'QuotaExceeded'));
 		await expectCause('volume-resize-failed');
 		await setStatus('pvc/data', {conditions: null});

@@ -104,11 +104,11 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		message: 'The node was low on resource: memory.',
 	}),
 	'a pod that the kubelet rejects': failedJob('pod-failed', job('import', 'manual'), {reason: 'OutOfcpu'}),
-	async 'a node that is not ready'({deployHealthy, findPod, setStatus, inspect}) {
+	async 'a node that is not ready'({deployHealthy, findPod, setStatus, expectCause}) {
 		await deployHealthy([workload()]);
 		const pod = await findPod();
 		await setStatus(pod, readiness('False'));
-		await inspect('node-not-ready', /^kubectl describe node\//v);
+		await expectCause('node-not-ready');
 		await setStatus(pod, readiness('True'));
 	},
 	async 'a pod stuck in Terminating'({deploy, trial, skipGracePeriods, expectCause}) {
@@ -179,9 +179,9 @@ export const workloadIncidents: Readonly<Record<string, Incident>> = {
 		await follow('oom-killed', /upgrade shop --set='resources\.limits\.memory=128Mi' /v);
 	},
 	'a slow start, in a chart with a startup probe': slowStart(
-		{livenessProbe: {tcpSocket: {port: 80}}, startupProbe: '{{ toJson .Values.web.startupProbe }}'},
-		['--set=web.enabled=true'],
-		/--set='web\.startupProbe\.failureThreshold=30' --set='web\.startupProbe\.tcpSocket\.port=80' /v,
+		{livenessProbe: {tcpSocket: {port: 80}}, startupProbe: '{{ toJson .Values.startupProbe }}'},
+		[],
+		/--set='startupProbe\.failureThreshold=30' --set='startupProbe\.tcpSocket\.port=80' /v,
 	),
 	'a slow start, in a chart with only a liveness probe': slowStart(
 		{livenessProbe: '{{ toJson .Values.livenessProbe }}'},
