@@ -78,7 +78,14 @@ function proposeOptions(facts: Facts, {root, impact, states: [state]}: Problem, 
 			(keepsAll || !['rollback', 'upgrade', 'fix'].includes(id)) &&
 			!own.options.some(option => option.id === id || option.title === title),
 	);
-	return {...own, options: [...own.options, ...inherited], avoid: [...own.avoid, ...(state.avoid ?? [])]};
+	// Unlike a pod, a hook runs again only with another upgrade.
+	const retry = state.rule === 'hook-failed' ? inherited.find(({id}) => id === state.recommended) : undefined;
+	return {
+		...own,
+		options: [...own.options, ...inherited],
+		recommended: own.recommended ?? retry?.id ?? null,
+		avoid: [...own.avoid, ...(state.avoid ?? [])],
+	};
 }
 
 /** Says what a rollback of this release would leave in place. */
