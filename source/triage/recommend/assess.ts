@@ -87,7 +87,7 @@ function checkRollbackHelps({history}: Facts, option: Option, survivesRollback: 
 		return {};
 	}
 
-	const failure = getRevisionByNumber(history, option.revision!)?.seenFailing;
+	const failure = getRevisionByNumber(history, option.revision)?.seenFailing;
 	const warning =
 		failure === undefined
 			? survivesRollback
