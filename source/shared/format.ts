@@ -138,6 +138,3 @@ export const joinWithAnd = (items: readonly string[], limit = Infinity): string 
 	const parts = items.length > limit ? [...items.slice(0, limit), `${items.length - limit} more`] : items;
 	return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 };
-
-/** Drops the items whose condition is false, as in `compact([isLocked && 'The release is locked.'])`. */
-export const compact = <T>(items: ReadonlyArray<T | false>): T[] => items.filter((item): item is T => item !== false);

@@ -1,6 +1,7 @@
 /** The first screen of a diagnosis: the state, the cause, the evidence and the options. */
 import type {TeamNotes} from '../../config/types.ts';
-import {compact, formatCount} from '../../shared/format.ts';
+import {compact} from '../../shared/compact.ts';
+import {formatCount} from '../../shared/format.ts';
 import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth} from '../../shared/text-layout.ts';
 import {formatNeeds} from '../../triage/prerequisites.ts';
