@@ -1,15 +1,18 @@
 import {isResourceIgnored} from '../../../drift/ignore.ts';
 import type {ObjectDrift} from '../../../drift/types.ts';
+import {isHeadless} from '../../../graph/ports.ts';
 import {formatStatusReason} from '../../../health/messages.ts';
 import {isBuiltInGroup} from '../../../health/owned-pods.ts';
 import {isAbandonedRollout} from '../../../health/status.ts';
 import {isTerminating} from '../../../kubernetes/fields.ts';
 import {getConditions, hasStatus, type Condition} from '../../../kubernetes/object-fields.ts';
-import {getApiGroup} from '../../../kubernetes/resource-name.ts';
+import {getApiGroup, getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatFieldPath} from '../../../shared/field-path.ts';
 import {isApiObject, type ApiObject} from '../../../shared/json.ts';
 import {offerEditRevert} from '../../edits/revert-edits.ts';
+import {listSymptoms} from '../../evidence/symptoms.ts';
+import {getLiveGraph, getStoredGraph} from '../../resources/graphs.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
 import {createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
@@ -26,6 +29,27 @@ export const servingKinds: ReadonlySet<string> = new Set([
 	'Service',
 	'Ingress',
 ]);
+
+/** A headless Service that no client is configured with, for pods that are reached through another Service. */
+function isSpareService(facts: Facts, resource: ObjectDrift): boolean {
+	const release = getLastRevision(facts.history)?.record.decoded?.release;
+	const graph =
+		release && resource.kind === 'Service' && listSymptoms(facts).length === 0 ? getStoredGraph(release) : null;
+	const service = graph?.find(resource);
+	if (!graph || !service || graph.edgesTo(resource, 'backend').length > 0) {
+		return false;
+	}
+
+	const workloads = graph.edgesFrom(service, 'selector').flatMap(({targets}) => targets);
+	const hasClient = graph.edgesTo(resource, 'address').some(({from}) => !workloads.includes(from));
+	const isReachable = (workload: ApiObject): boolean =>
+		getLiveGraph(facts)
+			.edgesTo(getLiveObjectName(workload), 'selector')
+			.some(({from}) => !isHeadless(from));
+	return (
+		isHeadless(service) && !hasClient && workloads.length > 0 && workloads.every(workload => isReachable(workload))
+	);
+}
 
 /**
  * A resource that was deleted or scaled to zero has no failing pod, yet serves nothing. Drift excludes replicas that an
@@ -58,7 +82,9 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 		});
 	}
 
-	const impact = {level: 'outage', summary: `${name} serves no requests.`} as const;
+	const impact = isSpareService(facts, resource)
+		? ({level: 'risk', summary: 'Another Service still leads to its pods, and nothing is seen to fail.'} as const)
+		: ({level: 'outage', summary: `${name} serves no requests.`} as const);
 	return resource.state === 'missing'
 		? createCause({...shared, code: 'resource-deleted', summary: `${name} was deleted outside Helm`, impact})
 		: null;

@@ -2,20 +2,19 @@ import {listClaimMounts} from '../../../graph/claims.ts';
 import {getContainers, getPodTemplate} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {isApiObject} from '../../../shared/json.ts';
-import {parseTimestamp} from '../../../shared/time.ts';
 import {createCause, formatResource, observe, suspect, buildChartFix} from '../../causes/cause.ts';
 import type {Detector} from '../../causes/types.ts';
+import {listSymptoms} from '../../evidence/symptoms.ts';
 import {mentionsPath} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {findStored, getPreviousRevision} from '../../resources/lookup.ts';
-import {isRollback, maxFailureDelayMs} from '../../revisions.ts';
+import {isRollback} from '../../revisions.ts';
 
 /** A database that loses its mount starts with an empty directory, and is ready. */
 export const detectUnmountedClaims: Detector = facts => {
 	const last = getLastRevision(facts.history);
 	const graph = getLiveGraph(facts);
-	const isRecent = (facts.now ?? 0) - (parseTimestamp(last?.created ?? null) ?? 0) <= maxFailureDelayMs;
 	return (last === null || isRollback(last) ? [] : getWorkloads(facts)).flatMap(workload => {
 		const mounts = listClaimMounts(workload.live);
 		const containers = new Set(getContainers(getPodTemplate(workload.live)).map(({name}) => name));
@@ -44,7 +43,7 @@ export const detectUnmountedClaims: Detector = facts => {
 					resource: workload,
 					summary: `${formatResource(workload)} no longer mounts ${formatResource(claim)} at ${lost.path}`,
 					impact: {
-						level: isRecent ? 'degraded' : 'risk',
+						level: listSymptoms(facts).length > 0 ? 'degraded' : 'risk',
 						summary:
 							'The application does not see its stored data, and what it writes there now is lost with the pod.',
 					},
