@@ -2,17 +2,20 @@
 import {getSidePath} from '../../drift/location.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
 import {describeFieldManager, helmManager, isPersonManager} from '../../drift/managed-fields/managers.ts';
-import type {FieldOwner, ObjectDrift} from '../../drift/types.ts';
+import type {FieldLocation, FieldOwner, ObjectDrift} from '../../drift/types.ts';
 import type {Release} from '../../helm/types.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
-import type {FieldChange} from '../../shared/diff/change.ts';
+import {createFieldChange, type FieldChange} from '../../shared/diff/change.ts';
 import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import {asMapping, isJsonEqual, isMapping} from '../../shared/json.ts';
 import {toReference} from '../causes/cause.ts';
 import {wasDeletedByPlan} from '../facts/unfinished-plan.ts';
 import {listLiveResources} from '../facts/workloads.ts';
 import type {Facts} from '../types.ts';
 import {flattenChange, splitIntoLines, type SuspectChange} from './field-changes.ts';
 import type {ManualEdit} from '../timeline-entry.ts';
+
+type FieldEdit = Omit<ManualEdit, 'resource'> & FieldLocation;
 
 export function nameWriter(owner: Omit<FieldOwner, 'time' | 'label'> | null): string {
 	const name = owner && (describeFieldManager(owner) ?? owner.manager);
@@ -24,11 +27,40 @@ export function nameWriter(owner: Omit<FieldOwner, 'time' | 'label'> | null): st
 }
 
 /** What controllers and kubectl note on a resource for their own use. */
-const isBookkeeping = ({path, blame}: Omit<ManualEdit, 'resource'>): boolean =>
+const isBookkeeping = ({path, blame}: FieldEdit): boolean =>
 	path[0] === 'metadata' &&
 	(!isPersonManager(blame?.manager) || formatFieldPath(path).includes('last-applied-configuration'));
 
-function listResourceEdits(resource: ObjectDrift): ReadonlyArray<Omit<ManualEdit, 'resource'>> {
+/** Ports and mounts are identified by their number and path, so editing that looks like a removal and an addition. */
+function mergeReplacedItems(edits: readonly FieldEdit[]): readonly FieldEdit[] {
+	const groups = Map.groupBy(edits, edit => {
+		const item = edit.after ?? edit.before;
+		return edit.change !== 'changed' && typeof edit.path.at(-1) === 'object' && isMapping(item)
+			? JSON.stringify([formatFieldPath(edit.path.slice(0, -1)), item['name']])
+			: edit;
+	});
+	return [...groups.values()].flatMap(group => {
+		const [removed, added] = (['removed', 'added'] as const).map(type => group.find(({change}) => change === type));
+		if (group.length !== 2 || removed === undefined || added === undefined) {
+			return group;
+		}
+
+		// The live item also has the defaults of the API server.
+		const fields = Object.keys(asMapping(removed.before)).flatMap(key => {
+			const [before, after] = [removed.before, added.after].map(item => asMapping(item)[key] ?? null);
+			const locations = {
+				before: [...getSidePath(removed, 'before'), key],
+				after: [...getSidePath(added, 'after'), key],
+			};
+			return isJsonEqual(before!, after!)
+				? []
+				: {...createFieldChange([...added.path, key], before!, after!), locations, blame: added.blame};
+		});
+		return fields.length > 0 ? fields : group;
+	});
+}
+
+function listResourceEdits(resource: ObjectDrift): readonly FieldEdit[] {
 	if (resource.state === 'missing') {
 		return [{path: [], change: 'removed', before: null, after: null, blame: null}];
 	}
@@ -40,7 +72,7 @@ function listResourceEdits(resource: ObjectDrift): ReadonlyArray<Omit<ManualEdit
 			!/^kube-|^kubelet$/u.test(extra.blame.manager) &&
 			!isBookkeeping(extra),
 	);
-	return [...resource.changes, ...added];
+	return mergeReplacedItems([...resource.changes, ...added]);
 }
 
 /** Includes fields that the chart does not set. */

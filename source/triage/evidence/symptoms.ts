@@ -65,7 +65,9 @@ function estimateLatestFirstCrash({containers, container, restarts}: EvaluatedPo
 }
 
 function findPodOnset(pod: EvaluatedPod, isBatch: boolean): Onset | null {
-	if (pod.created !== null && (pod.phase === 'Failed' ? isBatch : estimateFailureStart(pod) <= pod.created + 1000)) {
+	// A pod that has never been ready has had that condition since its node accepted it.
+	const accepted = Math.max(pod.created ?? 0, timeAt(pod.live, 'status.startTime') ?? 0) + 2000;
+	if (pod.created !== null && (pod.phase === 'Failed' ? isBatch : estimateFailureStart(pod) <= accepted)) {
 		return {
 			time: pod.created,
 			latest: Math.max(pod.created, estimateLatestFirstCrash(pod) ?? 0),

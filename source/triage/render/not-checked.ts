@@ -84,7 +84,9 @@ export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 		...(facts.related?.readErrors ?? []),
 		...(facts.surroundings?.readErrors ?? []).filter(({verb}) => verb !== null),
 		...listUncheckedRunners(facts),
-		...reportIfUnknown(permissions, 'your permissions'),
+		...reportIfUnknown(permissions, 'your permissions').map(item =>
+			target === null ? {...item, isImplied: true as const} : item,
+		),
 		...listPermissionGaps(facts),
 		...reportIfReadFailed(facts.ownership, 'ownership of live resources'),
 		...reportIfReadFailed(facts.apis, 'removed APIs in stored manifests'),

@@ -162,7 +162,8 @@ function listLogRows(scope: Scope): readonly Row[] {
 const recentMs = 24 * 60 * 60_000;
 
 function getEventPriority({evidence: {timeline, now}, finding}: Scope, event: TimelineEvent): number {
-	if (event.changes.some(({isBlamed}) => isBlamed)) {
+	const isDrift = finding?.row === 'drift' && finding.cause === undefined && event.source === 'edit';
+	if (isDrift || event.changes.some(({isBlamed}) => isBlamed)) {
 		return 1;
 	}
 
@@ -199,7 +200,7 @@ function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 	const priority = getEventPriority(scope, event);
 	const common = {section: 'Timeline', event, revision: release === null ? event.revision : null} as const;
 	// The fields of one edit were changed for one purpose, and are reverted together.
-	const isBlamedEdit = source === 'edit' && changes.some(({isBlamed}) => isBlamed);
+	const isBlamedEdit = source === 'edit' && priority === 1;
 	const getDelay = (isBlamed: boolean, index: number): number =>
 		isBlamedEdit ? 1 + index * 0.4 : (isBlamed ? 1 : 2) + index * 0.75;
 	const isOneResource = changes.every(({resource}) => isSameResource(resource, changes[0]!.resource));

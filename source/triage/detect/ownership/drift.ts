@@ -182,15 +182,17 @@ export const detectDrift: Detector = facts => {
 		(['fails', 'restored', 'survives'] as const).find(outcome => upgradeOutcomes.has(outcome)) ?? 'unknown';
 	const lines = objects.flatMap(object => buildResourceDriftEvidence(object));
 	const keep = offerKeepingAll(facts, objects);
+	const isInTimeline = objects.every(({state}) => state === 'differs' || state === 'missing');
 	const isSingleEdit = objects.length === 1 && objects[0]!.state === 'differs';
 	return reportState(facts, {
 		rule: 'drift',
 		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
 		summary: formatDriftTitle(last.revision, objects, upgradeOutcomeLabels[worst]),
-		meaning:
-			'Helm does not record these changes. Find out who made them and why before reverting: they may be keeping the service up.',
+		meaning: 'Ask why before reverting: the changes may be keeping the service up.',
 		evidence: [
-			...limitEvidence(lines, maxListedDifferences, 'differences'),
+			...limitEvidence(lines, maxListedDifferences, 'differences').map(item =>
+				isInTimeline ? {...item, kind: 'status' as const} : item,
+			),
 			...buildUnreadyEvidence(facts),
 			{...createRecordEvidence(last, 'deployed according to Helm'), kind: 'status'},
 		],
