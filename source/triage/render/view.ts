@@ -52,9 +52,6 @@ export function getHealthVerdict(triage: Triage): string | null {
 	return hasLead(triage) ? 'No failure found' : 'Nothing to do';
 }
 
-export const formatUnchecked = ({unknown}: Triage): readonly string[] =>
-	unknown.map(({what, verb}) => (verb === null ? what : `${what} (${verb})`));
-
 /** Symptoms and context appear only in the full output. */
 export const isListed = ({row, symptomOf}: Finding): boolean =>
 	symptomOf === undefined && !supportingRuleIds.includes(row);

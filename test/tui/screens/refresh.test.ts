@@ -3,7 +3,7 @@ import {drainSteps} from '../../../source/shared/progress.ts';
 import {ok} from '../../../source/shared/result.ts';
 import {triageRelease} from '../../../source/triage/pipeline.ts';
 import {createReleaseState, type ReleaseState} from '../../../source/tui/screens/release/state.ts';
-import {getSelectedTriageLine} from '../../../source/tui/screens/release/triage/model.ts';
+import {getSelectedTriageLine} from '../../../source/tui/screens/release/triage/lines.ts';
 import {updateRelease} from '../../../source/tui/screens/release/update.ts';
 import type {EffectReport, LoadedRelease} from '../../../source/tui/state/effect.ts';
 import type {ScreenContext} from '../../../source/tui/state/environment.ts';
@@ -40,19 +40,24 @@ describe('refreshing an open release', () => {
 		expect(send(ended.state, {kind: 'ended', result}).effects).toEqual([]);
 	});
 
-	it('keeps the cursor on its option when the evidence changes', () => {
+	it('keeps the cursor on its option when the options are reworded and another appears', () => {
 		const {state} = updateRelease(
 			send(initial, {kind: 'ended', result}).state,
 			{kind: 'verb', verb: 'down'},
 			context,
 		);
-		const findings = loaded.triage.findings.map(finding => ({
-			...finding,
-			evidence: [...finding.evidence, ...finding.evidence],
-		}));
+		const findings = loaded.triage.findings
+			.slice(0, 1)
+			.map(finding => ({
+				...finding,
+				options: [
+					{...finding.options[0]!, id: 'fix' as const},
+					...finding.options.map(option => ({...option, title: `${option.title} now`})),
+				],
+			}));
 		const refreshed = send(state, {kind: 'ended', result: ok({...loaded, triage: {...loaded.triage, findings}})});
-		expect(getSelectedTriageLine(state)).toMatchObject({kind: 'option', best: false});
-		expect(getSelectedTriageLine(refreshed.state)).toEqual(getSelectedTriageLine(state));
+		expect(getSelectedTriageLine(state)).toMatchObject({option: {id: 'mark-failed'}});
+		expect(getSelectedTriageLine(refreshed.state)).toMatchObject({option: {id: 'mark-failed'}});
 	});
 });
 

@@ -31,7 +31,7 @@ export type LiveModel = DetailModel & {
 	readonly title: string;
 };
 
-export const getTreeTime = ({live: {tree}}: ReleaseState, {now, backend}: ScreenContext): number | null =>
+const getTreeTime = ({live: {tree}}: ReleaseState, {now, backend}: ScreenContext): number | null =>
 	estimateServerTime({time: tree.value?.now ?? null, floor: backend === 'folder', at: tree.at ?? now}, now);
 
 export function toLogModel(
