@@ -76,8 +76,6 @@ const sections: Readonly<Record<string, () => string>> = {
 		),
 	list: () => captureConsoleBlock(['list', '--demo']),
 	triage: () => captureConsoleBlock(['triage', 'payments/fraud', '--demo']),
-	drift: () => captureConsoleBlock(['drift', 'shop/orders', '--demo']),
-	plan: () => captureConsoleBlock(['rollback', 'payments/api', '--dry-run', '--demo']),
 };
 
 /** Ages in seconds are not compared, because the demo clock advances while a command runs. */

@@ -7,7 +7,7 @@ import {open} from '../../test/support/ui/drive.ts';
 import {drawSvg, type Frame} from './svg.ts';
 
 const folder = process.argv[2]!;
-const size = {columns: 150, rows: 28};
+const size = {columns: 90, rows: 21};
 const {session, clock} = await demoSession({}, undefined, '../demo/recording');
 const ui = open(session, {size, timeoutMs: 60_000});
 const film: Frame[] = [];
@@ -33,7 +33,7 @@ await mkdir(folder, {recursive: true});
 await ui.see('● live', 'OOMKilled', 'unreadable');
 ui.press('first');
 await passSeconds(8);
-await capture(3, 'Roll back to revision 3', 'working');
+await capture(3, 'OOMKilled', 'working');
 await save('releases', 'The release list, with an outage at the top');
 
 ui.press('open');
@@ -41,15 +41,15 @@ await capture(5, '1Gi → 64Mi', 'Roll back to revision 3');
 await save('decision', 'Triage names the cause, the change behind it and the fix');
 
 ui.press('tab-live');
-await capture(3, 'Log of', '412 MB');
+await capture(3, 'RESTARTS', '412 MB');
 ui.press('tab-history');
-await capture(3, 'superseded', '1.7.4', 'User-supplied values');
+await capture(3, 'superseded', '1.7.4');
 await save('history', 'What each revision changed');
 
 ui.press('tab-decision');
 await ui.see('Roll back to revision 3');
 ui.press('open');
-await capture(4, 'GO', 'Restarts');
+await capture(4, 'Preflight passed', 'Replaces');
 await save('plan', 'A rollback plan');
 
 ui.press('run');

@@ -196,6 +196,6 @@ export const lockRules = {
 			'deploy. A deleted resource is reported until it is back.',
 		safe: 'Read the Helm output and fix the cause of any error. Then repeat the command, or undo its changes.',
 		dangerous: 'Assuming that the action completed because it was confirmed.',
-		sources: ['docs/safety.md'],
+		sources: ['docs/reference/safety.md'],
 	},
 } satisfies RulePages;
