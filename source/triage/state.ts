@@ -58,7 +58,7 @@ function classifyFinding(finding: Finding, isDeployed: boolean): StateName | nul
 		return 'degraded';
 	}
 
-	if (isLock) {
+	if (isLock || finding.failsNextDeploy) {
 		return 'blocked';
 	}
 

@@ -269,6 +269,8 @@ export type Finding = {
 	readonly upstream?: ReleaseAddress;
 	/** How long the failing container ran before it last failed. */
 	readonly survivedMs?: number | null;
+	/** The next upgrade will be rejected, although the impact on what runs is only a risk. */
+	readonly failsNextDeploy?: boolean;
 	/** The log message that the title quotes in full. */
 	readonly quote?: string;
 	/** The topic of the setting that the title already states. */

@@ -194,7 +194,7 @@ describe('a newly registered action', () => {
 		const ui = await openFiltered(session);
 		ui.press('open');
 		await ui.see('Mark revision 2 failed');
-		ui.press('help');
+		ui.press('actions');
 		await ui.see('annotate the revision');
 		ui.press('back');
 		await ui.gone('annotate the revision');

@@ -37,7 +37,7 @@ describe('list', () => {
 });
 
 describe('scan', () => {
-	it.each(['text', 'markdown'])('groups dependents with the first failing release in %s', async format => {
+	it.each(['wide', 'markdown'])('groups dependents with the first failing release in %s', async format => {
 		const {run} = await openRecording('no-revision');
 		const {code, stdout} = await run(`scan -o ${format}`);
 		expect(code).toBe(3);
@@ -48,7 +48,7 @@ describe('scan', () => {
 
 	it('reports each release of a dependency cycle', async () => {
 		const {run} = await openRecording('no-revision', withSpec({dependsOn: [{name: 'feed'}]}, 'blog'));
-		const {stdout} = await run('scan');
+		const {stdout} = await run('scan -o wide');
 		expect(stdout.match(/forms a cycle/gv)).toHaveLength(2);
 	});
 

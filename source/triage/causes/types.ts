@@ -85,6 +85,8 @@ export type Cause = {
 	readonly quote?: string | undefined;
 	/** The topic of the setting that the summary already states. */
 	readonly setting?: Setting['topic'];
+	/** The next upgrade will be rejected, although the impact on what runs is only a risk. */
+	readonly failsNextDeploy?: boolean;
 	/** A sentence that says why undoing the change would not help. */
 	readonly survivesRollback?: string;
 	/** The other release that is at fault. */

@@ -168,8 +168,9 @@ const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
 			return [];
 		}
 
-		const count = `${pods.length - unready.length}/${pods.length} ready`;
-		return [{type: 'neighbor', path: [resource], status: `${count}, ${describeUnreadyPod(worst)}`}];
+		// The desired number of pods is not known here, so a count of ready ones would mislead during a rollout.
+		const count = unready.length === pods.length ? formatCount(pods.length, 'pod') : `${unready.length} of ${pods.length} pods`;
+		return [{type: 'neighbor', path: [resource], status: `${count} not ready: ${describeUnreadyPod(worst)}`}];
 	};
 
 	return [...Map.groupBy(others, pod => JSON.stringify(getPodOwner(pod))).values()].flatMap(pods => describe(pods));

@@ -88,6 +88,7 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		...(hasCode && {cause: {code, reason, summary, resource: toReference(resource)}}),
 		...(symptomOf !== undefined && {symptomOf}),
 		...(upstream && {upstream}),
+		...(root.failsNextDeploy && {failsNextDeploy: true}),
 		...(root.setting && {setting: root.setting}),
 		...(root.quote !== undefined && {quote: root.quote}),
 		...(isNote(diagnosis) && {isNote: true}),

@@ -93,7 +93,7 @@ function listFailingRows(scope: Scope): readonly Row[] {
 	const neighbors = failing
 		.filter(({type}) => type === 'neighbor')
 		.map(({path, status}) => `${formatResource(path[0]!)} (${status})`);
-	const text = `Not ready in this namespace: ${joinWithAnd(neighbors, scope.isFull ? Infinity : 2)}`;
+	const text = `In this namespace: ${joinWithAnd(neighbors, scope.isFull ? Infinity : 2)}`;
 	return [
 		...rows.toSorted((a, b) => Math.min(a.priority, 99) - Math.min(b.priority, 99)),
 		...(neighbors.length === 0
@@ -240,7 +240,8 @@ function listSettingRows(scope: Scope): readonly Row[] {
 		...others.map(({resource, summary, isMismatch, topic}, index): Row => {
 			const isOwn = isSubject(scope, resource);
 			const isNamed = isOwn || topic === 'call' || topic === 'certificate';
-			const isInHeadline = (isOwn || topic === 'call') && isMismatch && scope.finding?.setting === topic;
+			const isAboutOther = topic === 'call' || (topic === 'stale-config' && scope.evidence.failing.every(({type}) => type === 'neighbor'));
+			const isInHeadline = (isOwn || isAboutOther) && isMismatch && scope.finding?.setting === topic;
 			return {
 				section: 'Settings',
 				priority: isInHeadline ? Infinity : (isMismatch ? 1.25 : 1.75) + (isOwn ? 0 : 1.5) + index / 4,

@@ -27,7 +27,8 @@ export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null =
 
 export function describeChecks(triage: Triage): string | null {
 	const summary = formatLiveSummary(triage);
-	return summary === null ? null : [summary, ...triage.checked].join(', ');
+	const isUninstalled = triage.findings[0]?.row === 'uninstalled-kept';
+	return summary === null || isUninstalled ? null : [summary, ...triage.checked].join(', ');
 }
 
 /** Even a note, a recent change or a failing neighbor may be the problem that the user is looking for. */

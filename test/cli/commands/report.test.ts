@@ -119,7 +119,7 @@ describe('history', () => {
 		const {stdout} = await cli(['history', 'shop/web'], backend);
 		const below = stdout.split('\n\n').at(-1)!;
 		expect(below).toMatch(
-			/^RUN BY HELM-TRIAGE +USER +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +succeeded +20261102T\S+-shop-web *\n$/v,
+			/^RUN BY HELM-TRIAGE +USER +ACTION +RESULT +BACKUP *\n2026-11-02T\S+Z +oidc:jo@example\.test +unlock +completed +20261102T\S+-shop-web *\n$/v,
 		);
 	});
 

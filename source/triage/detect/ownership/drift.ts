@@ -186,6 +186,7 @@ export const detectDrift: Detector = facts => {
 	const isSingleEdit = objects.length === 1 && objects[0]!.state === 'differs';
 	return reportState(facts, {
 		rule: 'drift',
+		failsNextDeploy: worst === 'fails',
 		confidence: report.summary.unknown === 0 ? 'certain' : 'likely',
 		summary: formatDriftTitle(last.revision, objects, upgradeOutcomeLabels[worst]),
 		meaning: 'Ask why before reverting: the changes may be keeping the service up.',
