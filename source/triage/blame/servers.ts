@@ -1,5 +1,5 @@
 /** Ranks the changes to what a failing application calls, in any release or in none. */
-import {formatReleaseAddress, type ReleaseAddress} from '../../release/address.ts';
+import {formatReleaseAddress} from '../../release/address.ts';
 import {notRequested} from '../../shared/result.ts';
 import type {Blame, Cause, ServerQuery} from '../causes/types.ts';
 import {listNeeds, type Need} from '../evidence/calls.ts';
@@ -11,7 +11,7 @@ import {isSameResource} from '../facts/workloads.ts';
 import {findWorkload, isInManifest} from '../resources/lookup.ts';
 import {listRecentRevisions, maxFailureDelayMs} from '../revisions.ts';
 import type {EditEntry, RevisionEntry, TimelineEntry} from '../timeline-entry.ts';
-import type {Facts, ResourceReference} from '../types.ts';
+import type {Facts} from '../types.ts';
 import {findLead, getError, noBlame, weighEvidence, type Candidate} from './candidate.ts';
 import {describeRevisionChanges} from './describe.ts';
 import {describeEditedField, describeEntry, listEntryFields} from './entries.ts';
@@ -88,31 +88,43 @@ function blameEdit(entry: EditEntry, needs: readonly Need[], text: string, isClo
 const isLatest = ({facts, revision}: RevisionEntry): boolean =>
 	revision.revision.revision === facts.history.helmView.last;
 
+const isCalled = (need: Need | undefined): boolean =>
+	need?.distance === 1 && !['ConfigMap', 'Secret'].includes(need.kind);
+
+type OutsideChange = {readonly entry: Extract<TimelineEntry, {source: 'write' | 'rollout'}>; readonly leadMs: number};
+
+/** Nothing but its time speaks for a change that no release records. */
+function blameOutsideChange(
+	facts: Facts,
+	cause: Cause,
+	needs: readonly Need[],
+	{entry, leadMs}: OutsideChange,
+): Candidate | null {
+	const need = needs.find(item => isSameResource(item, entry.resource));
+	const isUnread = listUnreadWrites(facts).some(write => write.entry === entry && write.isFrozen);
+	const isChange =
+		entry.source === 'write' ? !entry.isCreation && !isUnread : !entry.changes.every(field => isRestart(field));
+	if (need === undefined || !isChange) {
+		return null;
+	}
+
+	const changes = describeEntry(facts, entry)
+		.changes.slice(0, maxCandidates)
+		.map(change => ({...change, confidence: 'cannot-tell' as const, reason: closeReason}));
+	const isOwn = isSameResource(need, cause.resource);
+	const blame = {
+		...noBlame,
+		changes,
+		isByElimination: true,
+		...(!isOwn && {server: {resource: entry.resource, release: null, isDirect: isCalled(need), leadMs}}),
+	};
+	return {blame, weight: entryWeights.candidate, time: entry.time};
+}
+
 function blameEntry(facts: Facts, cause: Cause, needs: readonly Need[], entry: TimelineEntry): Candidate | null {
 	const leadMs = findLead(facts, cause, entry.time);
-	const toServer = (resource: ResourceReference, release: ReleaseAddress | null, need: Need | undefined) => ({
-		server: {
-			resource,
-			release,
-			isDirect: need?.distance === 1 && !['ConfigMap', 'Secret'].includes(need.kind),
-			leadMs,
-		},
-	});
 	if (entry.source === 'write' || entry.source === 'rollout') {
-		const need = needs.find(item => isSameResource(item, entry.resource));
-		const isUnread = listUnreadWrites(facts).some(write => write.entry === entry && write.isFrozen);
-		const isChange =
-			entry.source === 'write' ? !entry.isCreation && !isUnread : !entry.changes.every(field => isRestart(field));
-		if (need === undefined || leadMs === null || !isChange) {
-			return null;
-		}
-
-		const changes = describeEntry(facts, entry)
-			.changes.slice(0, maxCandidates)
-			.map(change => ({...change, confidence: 'cannot-tell' as const, reason: closeReason}));
-		const isOwn = isSameResource(need, cause.resource);
-		const blame = {...noBlame, changes, isByElimination: true, ...(!isOwn && toServer(entry.resource, null, need))};
-		return {blame, weight: entryWeights.candidate, time: entry.time};
+		return leadMs === null ? null : blameOutsideChange(facts, cause, needs, {entry, leadMs});
 	}
 
 	if (entry.source !== 'edit' && (entry.source !== 'revision' || !isLatest(entry))) {
@@ -122,19 +134,21 @@ function blameEntry(facts: Facts, cause: Cause, needs: readonly Need[], entry: T
 	const servers = needs.filter(({distance}) => distance > 0);
 	const services = servers.filter(need => need.kind === 'Service' && isInManifest(entry.facts, need));
 	const delay = (cause.since ?? facts.now ?? 0) - (entry.time ?? 0);
-	if (services.length === 0 || (leadMs === null && (delay < 0 || delay > maxFailureDelayMs))) {
+	// A deletion has no time, but is newer than the latest revision.
+	const isClose = leadMs !== null || (entry.source === 'edit' && entry.time === null);
+	if (services.length === 0 || (!isClose && (delay < 0 || delay > maxFailureDelayMs))) {
 		return null;
 	}
 
 	const {text} = getError(cause);
 	const ranking =
 		entry.source === 'edit'
-			? blameEdit(entry, servers, text, leadMs !== null)
+			? blameEdit(entry, servers, text, isClose)
 			: blameRevision(
 					entry,
 					services.map(({name}) => name),
 					text,
-					leadMs !== null,
+					isClose,
 				);
 	if (ranking === null) {
 		return null;
@@ -148,7 +162,7 @@ function blameEntry(facts: Facts, cause: Cause, needs: readonly Need[], entry: T
 		blame: {
 			...ranking.blame,
 			isByElimination: weight <= 0,
-			...(!isOwnRevision && toServer(resource, entry.release, need)),
+			...(!isOwnRevision && {server: {resource, release: entry.release, isDirect: isCalled(need), leadMs}}),
 		},
 		weight,
 		time: entry.time,

@@ -2,6 +2,7 @@
 import {getTemplate, type LogEntry} from '../../health/logs/entries.ts';
 import {explainExit, isError} from '../../health/logs/errors.ts';
 import {logLimits} from '../../health/logs/reader.ts';
+import {isRoutine} from '../../health/logs/trends.ts';
 import {isBatchKind, isObsoletePod, isWorkloadFailure} from '../../health/owned-pods.ts';
 import type {EvaluatedPod} from '../../health/pods.ts';
 import {getTransitionTime, timeAt} from '../../kubernetes/fields.ts';
@@ -81,9 +82,17 @@ function findPodOnset(pod: EvaluatedPod, isBatch: boolean): Onset | null {
 
 const minPauseMs = 30_000;
 
+/** If nearly all failed requests come in one run at the end, the few before the last success are another matter. */
+function dropIsolatedErrors(errors: readonly LogEntry[], entries: readonly LogEntry[]): readonly LogEntry[] {
+	const lastSuccess = entries.findLastIndex(entry => entry.request !== null && !isError(entry) && !isRoutine(entry));
+	const later = new Set(entries.slice(lastSuccess + 1));
+	const run = errors.filter(error => later.has(error));
+	return errors[0]!.request !== null && run.length >= 0.7 * errors.length ? run : errors;
+}
+
 /** The errors begin after their last long pause, because a few retries at startup are not this failure. */
 function findErrorOnset({errors, log}: OngoingErrors, entries: readonly LogEntry[]): Onset | null {
-	const times = errors.flatMap(({time}) => time ?? []);
+	const times = dropIsolatedErrors(errors, entries).flatMap(({time}) => time ?? []);
 	const gaps = times.map((time, index) => time - (times[index - 1] ?? time));
 	const usualGap = gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length * 0.75)] ?? 0;
 	const pauseMs = Math.max(minPauseMs, 4 * usualGap);
@@ -94,10 +103,9 @@ function findErrorOnset({errors, log}: OngoingErrors, entries: readonly LogEntry
 	}
 
 	// A trend covers only the last minutes of a log, and a sample only its last lines.
-	const continues = entries.some(
-		entry =>
-			getTemplate(entry) === getTemplate(errors[0]!) && time - (entry.time ?? 0) <= pauseMs && entry.time! < time,
-	);
+	const continues = entries
+		.slice(0, entries.indexOf(errors[0]!))
+		.some(entry => getTemplate(entry) === getTemplate(errors[0]!) && time - (entry.time ?? 0) <= pauseMs);
 	const isFull = log.lines.length >= logLimits.lines || log.lines.join('\n').length >= 0.9 * logLimits.bytes;
 	const isAtEdge = isFull && time - (entries[0]!.time ?? 0) <= 3 * usualGap + 1000;
 	return {time, kind: continues || isAtEdge ? 'earlier-error' : 'first-error'};

@@ -4,7 +4,7 @@ import type {ApiObject} from '../../../shared/json.ts';
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
-import {formatReleaseAddress} from '../../../release/address.ts';
+import {formatReleaseAddress, type ReleaseAddress} from '../../../release/address.ts';
 import {compact} from '../../../shared/compact.ts';
 import {formatUtcTime, parseTimestamp} from '../../../shared/time.ts';
 import {
@@ -80,6 +80,12 @@ function offerServerFix(
 /** What another release did to its server. `target` is the revision to roll it back to. */
 type UpstreamFault = {readonly changes: readonly Change[]; readonly target: number | null; readonly finding?: Finding};
 
+/** Any change in the other release is a candidate if it came just before the failure. */
+function listCloseChanges(client: Cause, upstream: ReleaseAddress, search: ChangeSearch): readonly Change[] {
+	const {changes, server} = search.blameCause(client);
+	return server?.release && formatReleaseAddress(server.release) === formatReleaseAddress(upstream) ? changes : [];
+}
+
 /** Takes the diagnosis of the other release. If that finds its server healthy, a change may still break this client. */
 function findUpstreamFault(facts: Facts, client: Cause, dependency: Dependency, search: ChangeSearch): UpstreamFault {
 	const {service, port, upstream} = dependency;
@@ -111,12 +117,12 @@ function findUpstreamFault(facts: Facts, client: Cause, dependency: Dependency, 
 	}
 
 	// Only these changes leave a Service without endpoints and its release without a finding.
-	return !blame || (isDown && !blame.changes.some(({path}) => /^$|^spec\.(?:replicas|selector)/u.test(path)))
-		? {changes: [], target: null}
-		: {
-				changes: blame.changes,
-				target: blame.survivesRollback === null ? (blame.baselines[0]?.revision.revision ?? null) : null,
-			};
+	if (blame && (!isDown || blame.changes.some(({path}) => /^$|^spec\.(?:replicas|selector)/u.test(path)))) {
+		const target = blame.survivesRollback === null ? (blame.baselines[0]?.revision.revision ?? null) : null;
+		return {changes: blame.changes, target};
+	}
+
+	return {changes: upstream === null ? [] : listCloseChanges(client, upstream, search), target: null};
 }
 
 const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
@@ -145,6 +151,7 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 	const {code, state} = problem;
 	const isClientAtFault = search
 		.listLikelyChanges(client)
+		.filter(({release}) => release === undefined)
 		.some(({time, before, after}) =>
 			code === 'dependency-down'
 				? after?.includes(service.name) && !before?.includes(service.name)
