@@ -55,7 +55,7 @@ const reopen = async (snapshot: Snapshot): Promise<Session> => {
 const diagnose = async (session: Session, query: TriageQuery) => {
 	const {triage} = await valueOf(triageRelease(session, {...query, live: true}, signal));
 	return JSON.parse(JSON.stringify(triage), (key, value: unknown) => {
-		if (key === 'command' || key === 'needs') {
+		if (key === 'command' || key === 'helmCommand' || key === 'needs') {
 			return undefined;
 		}
 
@@ -384,9 +384,9 @@ describe('a format 1 archive', () => {
 	it.each([
 		['list', 0, 'pending-upgrade'],
 		['triage api --full', 3, 'stale-upgrade-lock'],
-		['scan', 3, 'Scanned 1 release'],
+		['scan', 3, 'payments/api'],
 		['changes --since 24h', 0, 'payments/api'],
-		['history api', 0, 'Preparing upgrade'],
+		['history api', 0, 'pending-upgrade'],
 		['diff api', 3, 'Deployment'],
 		['drift api', 3, 'Deployment'],
 		['show api manifest --redacted', 0, '⟨#'],

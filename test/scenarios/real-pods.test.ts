@@ -11,7 +11,7 @@ import type {Session} from '../../source/session/types.ts';
 import {fail} from '../../source/shared/result.ts';
 import {triageRelease} from '../../source/triage/pipeline.ts';
 import {getHealthVerdict} from '../../source/triage/render/view.ts';
-import {readLog} from '../../source/tui/runtime/inspect.ts';
+import {readLog} from '../../source/tui/runtime/logs.ts';
 import {runCli} from '../cli/host.ts';
 import {
 	exitingPrograms,

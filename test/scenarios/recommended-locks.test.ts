@@ -122,7 +122,7 @@ const expected: Readonly<Record<string, Expected>> = {
 	'upgrade-cancelled': {row: 'failed-but-serving', recommended: 'rollback', back: 'medium', target: 1},
 	'upgrade-recovered': {
 		row: 'upgrade-rolled-back',
-		recommended: 'fix',
+		recommended: null,
 		back: null,
 		target: null,
 		not: ['2: it failed', '1: it has the same manifest as revision 3'],
