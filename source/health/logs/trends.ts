@@ -184,19 +184,42 @@ function findCause(errors: readonly LogEntry[]): LogEntry | null {
 	);
 }
 
+const minRejectedRequests = 10;
+
+/** Load balancers and monitors are often content with any answer. */
+const monitorPattern = /health|GoogleHC|prometheus|blackbox|uptime|pingdom|monitor/iu;
+
+/** Whether a server answers every request with the same 401, 403 or 404. A scanner, in contrast, tries many paths. */
+export function rejectsEveryRequest(log: readonly LogEntry[]): boolean {
+	const requests = log.filter(
+		entry => entry.request !== null && !isRoutine(entry) && !monitorPattern.test(entry.lines[0]!),
+	);
+	const recent = requests.slice(-2 * minRejectedRequests);
+	const status = recent[0]?.request!.status ?? 0;
+	return (
+		recent.length >= minRejectedRequests &&
+		[401, 403, 404].includes(status) &&
+		recent.every(({request}) => request!.status === status) &&
+		groupByTemplate(recent).length <= recent.length / 4
+	);
+}
+
 /** Returns null if the container logged no error in the last 15 minutes. */
 export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): ErrorTrend | null {
 	const relevant = log.filter(entry => !isRoutine(entry));
 	const entries = relevant.filter(({time}) => time === null || time >= (window.now ?? 0) - windowMs);
 	const requests = entries.filter(({request}) => request !== null);
-	const failedRequests = requests.filter(request => isError(request));
+	const isRejecting = rejectsEveryRequest(requests);
+	const failedRequests = isRejecting
+		? requests.slice(requests.findLastIndex(({request}) => request!.status < 400) + 1)
+		: requests.filter(request => isError(request));
 	const logged = entries.filter(entry => entry.request === null && isApplicationError(entry));
 	const unexpected = logged.filter(entry => !isTolerated(entry) && !expectedErrorPattern.test(entry.message));
 	const {essential = [], optional = []} = Object.groupBy(dropResolved(entries, unexpected), entry =>
 		isAboutOptionalFeature(entry) ? 'optional' : 'essential',
 	);
 	const sustained = [essential, optional].find(series => areErrorsSustained(entries, series, window));
-	const isFailing = areRequestsFailing(requests, failedRequests, window);
+	const isFailing = isRejecting || areRequestsFailing(requests, failedRequests, window);
 	const [series, errors] =
 		isFailing || logged.length === 0 ? [requests, failedRequests] : [entries, sustained ?? logged];
 	// What looks like the mistake of a client cannot raise an alarm, but may explain requests that fail.

@@ -81,7 +81,7 @@ export type Cause = {
 	readonly changes?: readonly Change[];
 	/** The same with what is needed to undo them. */
 	readonly blame?: Blame;
-	/** The log message that the summary quotes in full. */
+	/** The log message that the summary quotes, which is shortened if it is long. */
 	readonly quote?: string | undefined;
 	/** The topic of the setting that the summary already states. */
 	readonly setting?: Setting['topic'];
@@ -177,7 +177,7 @@ export type PodFailure = {
 	readonly message: string;
 	/** Kubernetes' own error, which is redacted, shortened and appended to the message. */
 	readonly detail?: string;
-	/** The log message that `message` quotes in full. */
+	/** The log message that `message` quotes, which is shortened if it is long. */
 	readonly quote?: string | undefined;
 	/** Identifies the failure across workloads, if their messages can differ. */
 	readonly groupKey?: string;

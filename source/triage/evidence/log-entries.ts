@@ -1,5 +1,5 @@
 import {parseLogEntries, type LogEntry} from '../../health/logs/entries.ts';
-import {findErrorTrend, isApplicationError, type ErrorTrend} from '../../health/logs/trends.ts';
+import {findErrorTrend, isApplicationError, rejectsEveryRequest, type ErrorTrend} from '../../health/logs/trends.ts';
 import type {ContainerLog} from '../../health/types.ts';
 import {getContainerStartTime, getName} from '../../kubernetes/fields.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -19,7 +19,9 @@ const logsWithErrors = new WeakMap<ContainerLog, boolean>();
 
 /** Redaction costs more than parsing, and most samples have nothing to quote. */
 export function hasErrors(log: ContainerLog): boolean {
-	const result = logsWithErrors.get(log) ?? parseLogEntries(log.lines).some(entry => isApplicationError(entry));
+	const check = (entries: readonly LogEntry[]): boolean =>
+		entries.some(entry => isApplicationError(entry)) || rejectsEveryRequest(entries);
+	const result = logsWithErrors.get(log) ?? check(parseLogEntries(log.lines));
 	logsWithErrors.set(log, result);
 	return result;
 }

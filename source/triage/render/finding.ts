@@ -30,6 +30,7 @@ const impliedRuleIds: ReadonlySet<Finding['row']> = new Set([
 	'drift',
 	'wait-timed-out',
 	'failed-but-serving',
+	'hook-failed',
 ]);
 
 function listEvidence(

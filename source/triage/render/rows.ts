@@ -3,7 +3,7 @@ import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../shared/time.ts';
 import {formatResource} from '../causes/cause.ts';
 import {formatChange} from '../changes.ts';
-import {shortenError} from '../detect/pods/crash-output.ts';
+import {maxErrorLength, shortenError} from '../detect/pods/crash-output.ts';
 import {isSameResource} from '../facts/workloads.ts';
 import type {Failure, Finding, LogGroup, ReleaseEvidence, ResourceReference, TimelineEvent, Triage} from '../types.ts';
 import {affectsUsers} from '../verdict.ts';
@@ -129,13 +129,18 @@ function listLogRows(scope: Scope): readonly Row[] {
 	const shown = log.filter(
 		({isProminent, message, status}) =>
 			isProminent &&
-			message !== scope.finding?.quote &&
+			(message !== scope.finding?.quote || message.length > maxErrorLength) &&
 			(scope.isFailing || status !== 'latest' || scope.finding !== undefined),
 	);
 	const getPriority = (group: LogGroup): number => {
 		const rank = shown.indexOf(group);
 		const sameSource = shown.slice(0, rank).filter(other => getSource(other) === getSource(group)).length;
-		const isOnlyContext = scope.finding?.quote !== undefined && group.level === 'access';
+		// Programs often log one error twice, with and without its cause.
+		const isRepetition =
+			group.message === scope.finding?.quote ||
+			shown.slice(0, rank).some(({message}) => message.startsWith(group.message));
+		const isOnlyContext =
+			isRepetition || (scope.finding?.quote !== undefined && ['access', 'info'].includes(group.level));
 		return rank === -1
 			? Infinity
 			: (scope.isFailing ? 1 : 3) +
@@ -240,7 +245,9 @@ function listSettingRows(scope: Scope): readonly Row[] {
 		...others.map(({resource, summary, isMismatch, topic}, index): Row => {
 			const isOwn = isSubject(scope, resource);
 			const isNamed = isOwn || topic === 'call' || topic === 'certificate';
-			const isAboutOther = topic === 'call' || (topic === 'stale-config' && scope.evidence.failing.every(({type}) => type === 'neighbor'));
+			const isAboutOther =
+				topic === 'call' ||
+				(topic === 'stale-config' && scope.evidence.failing.every(({type}) => type === 'neighbor'));
 			const isInHeadline = (isOwn || isAboutOther) && isMismatch && scope.finding?.setting === topic;
 			return {
 				section: 'Settings',

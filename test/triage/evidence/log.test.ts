@@ -1,4 +1,4 @@
-import {expect, it} from 'vitest';
+import {describe, expect, it} from 'vitest';
 import type {LogGroup} from '../../../source/triage/types.ts';
 import {workload} from '../../support/builders/manifests.ts';
 import {at} from '../../support/builders/record.ts';
@@ -72,4 +72,29 @@ it.each([
 	});
 	expect(evidence.log).toMatchObject([{status}]);
 	expect(evidence.failing.map(({type}) => type)).toEqual(failures);
+});
+
+describe('a server that rejects every request', () => {
+	const upgraded = {revisions: [{}, {created: 9790}], live: serve(workload(), {started: 9795})};
+	const rejections = repeat(request(403), 9800);
+
+	it('fails after a change', async () => {
+		const {observed} = await observe({...upgraded, logs: {'web-0': rejections}});
+		expect(observed.status).toBe('failing');
+	});
+
+	it.each([
+		['nothing has changed', {revisions: [{}], live: serve(workload()), logs: {'web-0': rejections}}],
+		[
+			'some requests succeed',
+			{...upgraded, logs: {'web-0': [...rejections, ...repeat(request(200), 9802)].toSorted()}},
+		],
+		[
+			'the client is a monitor',
+			{...upgraded, logs: {'web-0': repeat(`${request(403)} "-" "Blackbox Exporter"`, 9800)}},
+		],
+	])('does not fail if %s', async (_title, situation) => {
+		const {observed} = await observe(situation);
+		expect(observed.status).not.toBe('failing');
+	});
 });

@@ -11,7 +11,7 @@ import type {Evidence, Facts} from '../../types.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {PodFailure} from '../../causes/types.ts';
 
-const maxErrorLength = 180;
+export const maxErrorLength = 180;
 const maxSupportingEntries = 3;
 
 const kubeletPrefixPattern =
@@ -47,10 +47,6 @@ export function shortenError(text: string, maxLength = maxErrorLength): string {
 		: error;
 }
 
-/** Returns the message if a summary has room for all of it. */
-export const toQuote = (message: string | undefined): string | undefined =>
-	message !== undefined && message.length <= maxErrorLength ? message : undefined;
-
 /** Quotes the first of `entries`, which a headline may quote too, and the best others that add something to it. */
 export function quoteEntries(
 	facts: Pick<Facts, 'redactor'>,
@@ -84,12 +80,19 @@ type Explanation = {
 	readonly entries: readonly LogEntry[];
 };
 
-function addError(failure: PodFailure, separator: string, {message}: LogEntry): PodFailure {
+/** Says in few words what an error says. The API server's denial is long, and has its point in the middle. */
+export function summarizeLogError(message: string): string {
 	const [, account, verb, resource] = rbacPattern.exec(message) ?? [];
 	return account === undefined
-		? {...failure, message: `${failure.message}${separator} ${shortenError(message)}`, quote: toQuote(message)}
-		: {...failure, message: `${failure.message}: RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`};
+		? shortenError(message)
+		: `RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`;
 }
+
+const addError = (failure: PodFailure, separator: string, {message}: LogEntry): PodFailure => ({
+	...failure,
+	message: `${failure.message}${separator} ${summarizeLogError(message)}`,
+	quote: message,
+});
 
 /** A running application also logs harmless errors, so only fatal, repeated or well-known ones count. */
 function findOngoingError(log: readonly LogEntry[]): LogEntry | null {

@@ -20,7 +20,8 @@ import type {Facts, Workload} from '../../types.ts';
 import {createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
-import {joinEntries, quoteEntries, shortenError, toQuote} from './crash-output.ts';
+import {joinEntries, quoteEntries, shortenError, summarizeLogError} from './crash-output.ts';
+import {getTimeline} from '../../evidence/timeline.ts';
 import {findSymptomOf} from '../../evidence/symptoms.ts';
 import {endedBeforeLatestRevision, getLogEntries, getStartTime, hasErrors} from '../../evidence/log-entries.ts';
 import {offerFsGroup} from './fixes.ts';
@@ -59,9 +60,17 @@ function failsEveryRequest(facts: Facts, {logs = []}: Workload, {source}: Contai
 		.filter(log => log.purpose === 'sample' && log.source.container === source.container)
 		.flatMap(log => getLogEntries(facts, log))
 		.filter(entry => entry.request !== null && !isRoutine(entry) && (entry.time ?? 0) >= (errors[0]!.time ?? 0));
-	const failed = requests.filter(request => isError(request));
+	const failed = requests.filter(entry => isError(entry) || entry.request!.status === errors[0]!.request?.status);
 	return failed.length >= Math.max(minFailedRequests, minFailedShare * requests.length);
 }
+
+/** What a release has done since its installation is not known to be a change for the worse. */
+const hasRecentChange = (facts: Facts): boolean =>
+	getTimeline(facts).some(
+		entry =>
+			(entry.source !== 'revision' || entry.baseline !== null) &&
+			(facts.now ?? 0) - (entry.time ?? 0) < longStandingMs,
+	);
 
 function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sample | null {
 	const startedAt = getStartTime(workload, log);
@@ -73,9 +82,13 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 	}
 
 	const earlier = earlierLogs.find(item => continuesTrend(trend, item));
-	const earlierSince = earlier?.find(entry => isApplicationError(entry))?.time ?? null;
+	// A server may turn clients away on purpose, so that is a failure only if it is new.
+	const isRejection = trend.errors[0]!.request !== null && !isError(trend.errors[0]!);
+	const earlierSince = earlier?.find(entry => isRejection || isApplicationError(entry))?.time ?? null;
 	const isPast = endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time, startedAt);
-	const support = trend.isSustained && !isPast ? findSupport(trend, entries, earlierLogs) : null;
+	const isUnexplainedRejection = isRejection && !(hasRecentChange(facts) && earlierSince === null);
+	const support =
+		trend.isSustained && !isPast && !isUnexplainedRejection ? findSupport(trend, entries, earlierLogs) : null;
 	// Old errors are still an incident if little else happens, unless the application has lived with them for a day.
 	const isOutage =
 		trend.errors.length > trend.total / 2 &&
@@ -132,7 +145,9 @@ function describeSample(
 	}
 
 	const doubt =
-		'It is unknown whether they are new or affect users: no failed request was seen, and there is too little earlier log to compare with.';
+		request === null
+			? 'It is unknown whether they are new or affect users: no failed request was seen, and there is too little earlier log to compare with.'
+			: 'Nothing shows whether that is intended.';
 	return earlierSince === null
 		? {symptom, impact: {level: 'info', summary: `${rate}. ${doubt}`}}
 		: {
@@ -153,7 +168,9 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 	const {symptom, impact} = describeSample(sample, isDependencyBroken);
 	const entries = [...(cause === null ? [] : [cause]), ...errors];
 	const detail =
-		cause === null ? ` on ${shortenError(errors.at(-1)!.request?.path ?? '')}` : `: ${shortenError(cause.message)}`;
+		cause === null
+			? ` on ${shortenError(errors.at(-1)!.request?.path ?? '')}`
+			: `: ${summarizeLogError(cause.message)}`;
 	const times = entries.flatMap(({time}) => time ?? []);
 	const formatAgo = (time: number): string => formatShortDuration(Math.max(0, (facts.now ?? time) - time) / 1000);
 	const period =
@@ -171,7 +188,7 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 		rule: 'log-errors',
 		resource: workload,
 		summary: `${formatResource(workload)} ${symptom}${detail}`,
-		quote: toQuote(cause?.message),
+		quote: cause?.message,
 		confidence: 'likely',
 		impact,
 		evidence: [
