@@ -271,7 +271,7 @@ export type Finding = {
 	readonly survivedMs?: number | null;
 	/** The next upgrade will be rejected, although the impact on what runs is only a risk. */
 	readonly failsNextDeploy?: boolean;
-	/** The log message that the title quotes in full. */
+	/** The log message that the title quotes, which is shortened if it is long. */
 	readonly quote?: string;
 	/** The topic of the setting that the title already states. */
 	readonly setting?: Setting['topic'];
@@ -315,6 +315,7 @@ export type Setting = {
 		| 'declaration'
 		| 'call'
 		| 'resolver'
+		| 'service-link'
 		| 'replacement'
 		| 'certificate'
 		| 'outside';

@@ -1,7 +1,7 @@
 /** Resolves the servers that a failing application cannot use to Services, their pods and their release. */
 import {readHelmOwnership} from '../../drift/desired.ts';
 import {listAddresses, listConfiguredAddresses, type Address} from '../../graph/addresses.ts';
-import {hasPort} from '../../graph/ports.ts';
+import {hasPort, isHeadless} from '../../graph/ports.ts';
 import {listSelectedPods} from '../../graph/queries.ts';
 import type {ResourceGraph, NodeName} from '../../graph/types.ts';
 import {getName, textAt, timeAt, getNamespace} from '../../kubernetes/fields.ts';
@@ -50,6 +50,23 @@ const isClientError = (text: string): boolean =>
 	isUnavailableError(text) ||
 	authenticationErrorPattern.test(text) ||
 	/x509|certificate|too many (?:clients|conn)|maxmemory|READONLY/u.test(text);
+
+/**
+ * Finds an address in an error that looks like those of a headless Service's pods, but that none of them has. A proxy
+ * that resolves the Service only at startup keeps the addresses of former pods.
+ */
+export function findFormerAddress(
+	text: string,
+	service: ApiObject | null,
+	pods: readonly ApiObject[] | null,
+): string | undefined {
+	const current = (isHeadless(service) ? (pods ?? []) : []).flatMap(pod => textAt(pod, 'status.podIP') ?? []);
+	const getNetwork = (address: string): string => address.split('.').slice(0, 2).join('.');
+	return listAddresses(text, null).find(
+		({host, port}) =>
+			port !== null && !current.includes(host) && current.some(other => getNetwork(other) === getNetwork(host)),
+	)?.host;
+}
 
 /** Lists the addresses in a client's error and in its configuration. Null for any other failure. */
 export function listClientAddresses(
@@ -157,6 +174,12 @@ export function findDependencies(facts: Facts, cause: Cause, graph = getLiveGrap
 		const dependency = resolveAddress(facts, graph, address);
 		return dependency === null ? [] : {...guessUpstream(facts, cause, dependency), isConfirmed};
 	});
+	if (named.length > 0 && resolved.length === 0) {
+		return configured
+			.flatMap(address => resolveAddress(facts, graph, address) ?? [])
+			.filter(({live, pods}) => findFormerAddress(cause.error?.text ?? '', live, pods) !== undefined);
+	}
+
 	if (addresses === null || named.length > 0) {
 		return resolved;
 	}

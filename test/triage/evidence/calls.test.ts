@@ -47,6 +47,16 @@ it('gives a resolver other than the default after a failed lookup', async () => 
 	expect(await listSettings({live, logs: lookup}, 'resolver')).toEqual([]);
 });
 
+it('names the variable that Kubernetes sets for a Service, if a crash quotes its value', async () => {
+	const crashLog = {'web-0': repeat('FATAL invalid port tcp://10.96.0.9:80', 9980, 9980)};
+	const situation = (spec: object): Situation => ({
+		live: [...crash(workload(), {spec}), apiService({clusterIP: '10.96.0.9'}), ...api],
+		logs: crashLog,
+	});
+	expect(await listSettings(situation({}), 'service-link')).toMatchObject([{summary: wording('API_PORT')}]);
+	expect(await listSettings(situation({enableServiceLinks: false}), 'service-link')).toEqual([]);
+});
+
 it('does not take an overridden variable for an address', async () => {
 	const env = ['http://api:80', 'localhost'].map(value => ({name: 'API_URL', value}));
 	const refused = {'web-0': repeat('ERROR connection refused', 9900)};

@@ -1,6 +1,4 @@
 /** Traces the failure of a client to the server that it uses. */
-import {listAddresses} from '../../../graph/addresses.ts';
-import type {ApiObject} from '../../../shared/json.ts';
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
@@ -13,7 +11,12 @@ import {
 	nameResolutionErrorPattern,
 } from '../../facts/failure-kinds.ts';
 import {buildTriageCommand, buildWaitOption} from '../../options/options.ts';
-import {findDependencies, isUnavailableError, type Dependency} from '../../resources/dependencies.ts';
+import {
+	findDependencies,
+	findFormerAddress,
+	isUnavailableError,
+	type Dependency,
+} from '../../resources/dependencies.ts';
 import {findStored, findWorkload, isInManifest} from '../../resources/lookup.ts';
 import type {Evidence, Facts, Option, Change, Finding} from '../../types.ts';
 import {buildChartFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
@@ -195,13 +198,6 @@ const hasFailedSince = (facts: Facts, {resource}: Cause, readyAt: number): boole
 const lostConnectionPattern =
 	/connection (?:\w+ )?(?:reset|closed|lost|terminat)|closed the connection|lost connection|broken pipe|gone away|\bECONNRESET|\bEPIPE|link failure|closed (?:network )?connection|(?:client|socket|channel) (?:is |was )?closed/iu;
 
-/** A proxy that resolves a headless Service only at startup keeps the addresses of its former pods. */
-const namesFormerPod = (text: string, pods: readonly ApiObject[], service: ApiObject | null): boolean =>
-	isHeadless(service) &&
-	listAddresses(text, null).some(
-		({host}) => /^\d/u.test(host) && !pods.some(pod => textAt(pod, 'status.podIP') === host),
-	);
-
 /** A client that connects only at startup stays broken after its server restarts. */
 function detectLostConnection(
 	facts: Facts,
@@ -247,7 +243,8 @@ function detectLostConnection(
 		});
 	}
 
-	if (!lostConnectionPattern.test(text) && !namesFormerPod(text, pods ?? [], live)) {
+	const former = findFormerAddress(text, live, pods);
+	if (!lostConnectionPattern.test(text) && former === undefined) {
 		return null;
 	}
 
@@ -255,7 +252,10 @@ function detectLostConnection(
 		code: 'connection-lost',
 		quote: client.quote,
 		rule: 'dependency-failed',
-		summary: `${name} lost its connection to ${formatResource(service)} and still fails: ${quoteError(client)}`,
+		summary:
+			former === undefined
+				? `${name} lost its connection to ${formatResource(service)} and still fails: ${quoteError(client)}`
+				: `${name} still connects to ${former}, which no pod of the headless ${formatResource(service)} has: ${quoteError(client)}`,
 		evidence: [
 			observe(
 				service,

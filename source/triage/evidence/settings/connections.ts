@@ -9,7 +9,7 @@ import type {ApiObject} from '../../../shared/json.ts';
 import {formatNames, formatResource, toReference} from '../../causes/cause.ts';
 import {nameResolutionErrorPattern} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
-import {isUnavailableError} from '../../resources/dependencies.ts';
+import {findFormerAddress, isUnavailableError} from '../../resources/dependencies.ts';
 import type {Facts, Workload, Setting} from '../../types.ts';
 import {getPodOwner, getWideGraph, listCalls, referTo, type Call} from '../calls.ts';
 import {getNamespaceLabels, listPodsOrTemplate} from '../outside.ts';
@@ -73,6 +73,11 @@ function findMismatch(facts: Facts, workload: Workload, call: Call): string | nu
 	if (!hasPort(service, port) && !isHeadless(service)) {
 		const ports = listAt(service, 'spec.ports').flatMap(item => textAt(item, 'port') ?? []);
 		return `has no port ${port}, only ${formatNames(ports)}`;
+	}
+
+	const former = findFormerAddress(findSymptomOf(facts, workload)?.messages.join('\n') ?? '', service, call.pods);
+	if (former !== undefined && listCalls(facts, workload).filter(other => isHeadless(other.service)).length === 1) {
+		return `has no pod at ${former}, only at ${formatNames(call.pods!.flatMap(pod => textAt(pod, 'status.podIP') ?? []))}`;
 	}
 
 	const node = findNodeWithoutEndpoint(workload, call);
@@ -147,6 +152,19 @@ export function describeResolver(facts: Facts, {workload, messages}: Symptom): r
 	]);
 	const summary = `Resolves names with ${joinWithAnd(parts)}`;
 	return [{topic: 'resolver', resource: toReference(workload), summary, isMismatch: false}];
+}
+
+/** Kubernetes gives every pod variables for the Services of its namespace, which can collide with a program's own. */
+export function describeServiceLinks(facts: Facts, {workload, messages}: Symptom): readonly Setting[] {
+	const hasLinks = textAt(findClientPod(facts, workload), 'spec.enableServiceLinks') !== 'false';
+	return (hasLinks ? getWideGraph(facts).list('Service', workload.namespace) : []).flatMap(service => {
+		const value = `tcp://${textAt(service, 'spec.clusterIP')}:`;
+		const variable = `${getName(service).toUpperCase().replaceAll('-', '_')}_PORT`;
+		const summary = `Kubernetes sets ${variable} to ${value}… for ${formatResource(referTo(service))}, because enableServiceLinks is not false`;
+		return messages.some(message => message.includes(value))
+			? {topic: 'service-link', resource: toReference(workload), summary, isMismatch: false}
+			: [];
+	});
 }
 
 export const describeCalls = (facts: Facts): readonly Setting[] =>

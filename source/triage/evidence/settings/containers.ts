@@ -26,7 +26,9 @@ const formatSeconds = (milliseconds: number): string => `${Math.round(millisecon
 export function describeProbe(_facts: Facts, {workload, pod}: Symptom): readonly Setting[] {
 	const type = (['liveness', 'startup'] satisfies ProbeType[]).find(item => pod?.problem?.code === `${item}-probe`);
 	const container = pod?.containers.find(({name}) => name === pod.container);
-	if (type === undefined || container === undefined) {
+	// More time does not help a probe that the application rejects.
+	const isRejected = /statuscode: 4\d\d/u.test(pod?.problem?.detail ?? '');
+	if (type === undefined || container === undefined || isRejected) {
 		return [];
 	}
 

@@ -6,7 +6,7 @@ import {referTo} from '../calls.ts';
 import {listCertificates} from '../certificates.ts';
 import {listOutsideActors} from '../outside.ts';
 import {listSymptoms} from '../symptoms.ts';
-import {describeCalls, describeResolver} from './connections.ts';
+import {describeCalls, describeResolver, describeServiceLinks} from './connections.ts';
 import {describeProbe, describeReplacement, describeUser} from './containers.ts';
 import {describePodDifferences} from './pod-differences.ts';
 import {describeMissingReferences, describePermissions} from './references.ts';
@@ -18,6 +18,7 @@ const symptomRules = [
 	describeUser,
 	describePermissions,
 	describeResolver,
+	describeServiceLinks,
 	describePodDifferences,
 	describeReplacement,
 ];
