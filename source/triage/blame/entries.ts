@@ -120,7 +120,9 @@ export function describeRevision(entry: RevisionEntry): EntryChanges {
 
 /** A field manager has one time for all of its fields, so which of them it changed last is not known. */
 function describeWrite(facts: Facts, write: Write): Change {
-	const fields = write.paths.filter(({length}) => length > 1).map(path => formatFieldPath(path.slice(1, 2)));
+	const fields = write.paths
+		.filter(([, field]) => typeof field === 'string')
+		.map(path => formatFieldPath(path.slice(1, 2)));
 	const owned = fields.length === 0 ? '' : ` (it manages ${formatNames(fields)})`;
 	const parts = {
 		subject: formatResource(write.resource),

@@ -266,7 +266,7 @@ function findKindClues(field: SuspectChange, {kinds, text: error}: ParsedError):
 	});
 }
 
-/** A raised limit or timeout, a more patient probe or an additional port does not make a running container fail. */
+/** A raised limit or timeout, a more patient probe or an additional port or permission does not make a running container fail. */
 function isRelaxed(field: SuspectChange): boolean {
 	const {path, before, after, edit} = field;
 	if (isTuning(field) && /timeout/iu.test(getSettingName(field))) {
@@ -274,7 +274,9 @@ function isRelaxed(field: SuspectChange): boolean {
 		return newNumber! > oldNumber!;
 	}
 
-	if (/\.ports\[[^\]]+\]$/u.test(formatFieldPath(path))) {
+	const isGrant =
+		field.suspect.resource.kind.endsWith('Role') && path[0] === 'rules' && !path.includes('resourceNames');
+	if (isGrant || /\.ports\[[^\]]+\]$/u.test(formatFieldPath(path))) {
 		return before === null;
 	}
 

@@ -1,5 +1,7 @@
 /** What changed around a release, as far as the objects themselves record it. */
 import {compareValues} from '../../diff/values.ts';
+import {readHelmOwnership} from '../../drift/desired.ts';
+import {helmManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import {findOwner} from '../../graph/owners.ts';
 import {getName, objectAt, textAt, timeAt} from '../../kubernetes/fields.ts';
@@ -15,6 +17,7 @@ import type {Rollout, Write} from '../timeline-entry.ts';
 export function listWrites(object: ApiObject): readonly Write[] {
 	const created = timeAt(object, 'metadata.creationTimestamp');
 	const resource = referTo(object);
+	const {release, namespace} = readHelmOwnership(object as JsonValue);
 	const writes = readManagedFields(object as JsonValue).flatMap(entry => {
 		const time = parseTimestamp(entry.time);
 		const paths = entry.paths().filter(([field]) => field !== 'metadata' && field !== 'status');
@@ -22,7 +25,9 @@ export function listWrites(object: ApiObject): readonly Write[] {
 			return [];
 		}
 
-		return {time, resource, manager: entry.manager, author: nameWriter(entry), isCreation: time === created, paths};
+		const author =
+			entry.manager === helmManager && release !== null ? `release ${namespace}/${release}` : nameWriter(entry);
+		return {time, resource, manager: entry.manager, author, isCreation: time === created, paths};
 	});
 	return writes.length > 0 || created === null
 		? writes

@@ -89,7 +89,12 @@ export function classifyCreationFailure(text: string): PodFailure {
 
 	const webhook = capture(/failed calling webhook "([^"]+)"/u, text);
 	if (webhook !== null) {
-		return reject('webhook-unavailable', `admission webhook ${webhook} is unavailable`);
+		// Matches the end of `Post "https://policy.ops.svc:443/": x509: certificate has expired`.
+		const why = capture(/Post "[^"]+": ([^(]+)/u, text)?.trim();
+		return reject(
+			'webhook-unavailable',
+			`the call to admission webhook ${webhook} fails${why === undefined ? '' : `: ${why}`}`,
+		);
 	}
 
 	const policy = capture(

@@ -139,7 +139,7 @@ function detectRegeneratedSecret(
 		rule: 'secret-regenerated',
 		resource: secret,
 		confidence: 'likely',
-		summary: `The chart regenerated ${formatNames(keys)} in ${name}${failing.length === 0 ? '' : `, and pods of ${failingNames} now fail`}`,
+		summary: `The chart regenerated ${formatNames(keys)} in ${name}${failing.length === 0 ? '' : `, and there are now errors in ${failingNames}`}`,
 		impact: {
 			level: failing.length === 0 ? 'risk' : isDown ? 'outage' : 'degraded',
 			summary: 'New pods get the new value, while running pods and stored data still expect the old one.',
