@@ -9,6 +9,7 @@ import {getActiveBindings} from '../../source/tui/root/state.ts';
 import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedOutput} from '../support/secrets/manifest.ts';
 import {plantedObject} from '../support/secrets/release.ts';
+import {planVerdict} from '../support/ui/conditions.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {open, type Driver} from '../support/ui/drive.ts';
 
@@ -172,10 +173,12 @@ describe('redaction in the UI', () => {
 			ui.press('back');
 			await ui.see('WHEN');
 			ui.press('tab-history', 'first', 'down', 'rollback');
-			await ui.see('digest');
+			await ui.see(planVerdict('stop'));
+			await scrollThroughPane(ui);
+			ui.press('all', 'first');
 			await scrollThroughPane(ui);
 			ui.press('first', 'acknowledge');
-			await ui.see('GO');
+			await ui.see(planVerdict('go'));
 			ui.type('rplanted\r');
 			await ui.see('◷ run helm rollback');
 			await ui.frame();

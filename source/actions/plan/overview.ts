@@ -129,7 +129,7 @@ export const buildPlanOverview = (plan: Plan, isFull = false): readonly Overview
 			'Chart',
 			chart === undefined || chart.from === chart.to ? [] : [`${chart.from} → ${chart.to}`],
 		),
-		...toOverviewRows('Values', isFull && plan.values?.length === 0 ? ['unchanged'] : []),
+		...toOverviewRows('Values', plan.values?.length === 0 ? ['unchanged'] : []),
 		...toOverviewRows('Images', images),
 	];
 };

@@ -14,7 +14,7 @@ describe('changes screen', () => {
 		ui.press('next');
 		await ui.see('2 changes in the last 6h', 'payments/api rev 2', 'failed', 'by Helm', 'first install');
 		ui.press('changes');
-		await ui.see('before revision 2 of payments/api failed');
+		await ui.see('2 changes in the 6h before payments/api');
 		ui.press('open');
 		await ui.see('2 History', 'deployed');
 	});

@@ -22,7 +22,7 @@ describe('terminal handling', () => {
 		ui.press('down');
 		await ui.see('selected: down payments/fraud');
 		expect(await ui.frame()).not.toMatch(/[─│▸]/v);
-		ui.press('open');
+		ui.press('down', 'open');
 		await ui.see('selected: ', 'Options');
 		expect(ui.terminal.written()).not.toContain('\u{1B}[?1049h');
 	});
