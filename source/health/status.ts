@@ -2,16 +2,20 @@
  * The generic kstatus rules (`checkGenericProperties` and `checkReadyCondition`), plus conditions that many controllers
  * use.
  */
+import {textAt} from '../kubernetes/fields.ts';
 import {
 	getConditions,
 	getIntegerField,
+	getObjectList,
 	getResourceStatus,
 	getSpec,
 	getStringList,
 	hasStatus,
+	parseConditions,
 	type Condition,
 } from '../kubernetes/object-fields.ts';
 import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {normalizeStatusMessage} from '../shared/format.ts';
 import {getObjectField, getStringField, isApiObject, type ApiObject, type JsonValue} from '../shared/json.ts';
 import {
 	extendReason,
@@ -131,8 +135,7 @@ export const isAbandonedRollout = ({reason}: Condition): boolean =>
  * As in kstatus, `Ready` takes precedence, and False or Unknown means progressing because the controller may still be
  * working. Other conditions count only when `Ready` is absent.
  */
-const evaluateConditions = (object: ApiObject): HealthResult | null => {
-	const conditions = getConditions(object);
+const evaluateConditions = (conditions: readonly Condition[]): HealthResult | null => {
 	const readyCondition = conditions.find(({type}) => type === 'Ready');
 	if (readyCondition !== undefined) {
 		return hasStatus(readyCondition, 'True')
@@ -148,6 +151,7 @@ const evaluateConditions = (object: ApiObject): HealthResult | null => {
 	const failureCondition = conditions.find(
 		condition =>
 			(failureConditionTypes.has(condition.type) && hasStatus(condition, 'True')) ||
+			(condition.type === 'Admitted' && hasStatus(condition, 'False')) ||
 			isAbandonedRollout(condition),
 	);
 	if (failureCondition !== undefined) {
@@ -167,6 +171,60 @@ const evaluateConditions = (object: ApiObject): HealthResult | null => {
 				formatStatusReason(`condition ${unmetCondition.type} is ${unmetCondition.status}`, unmetCondition),
 			);
 };
+
+/**
+ * Evaluates a list with one status per controller, such as the routers of an OpenShift Route. One controller that
+ * serves the resource is enough.
+ */
+function evaluateNestedConditions(object: ApiObject): HealthResult | null {
+	const status = getResourceStatus(object);
+	const results = Object.keys(status).map(key =>
+		getObjectList(status, key).map(entry =>
+			evaluateConditions(parseConditions(getObjectList(entry, 'conditions'))),
+		),
+	);
+	const isRejected = (result: HealthResult | null): boolean => result !== null && result.status !== 'ready';
+	return results.find(list => list.length > 0 && list.every(result => isRejected(result)))?.[0] ?? null;
+}
+
+/** Evaluates `status.health.status`, which Argo CD's Application has instead of conditions. */
+function evaluateHealthField(object: ApiObject): HealthResult | null {
+	const health = textAt(object, 'status.health.status');
+	const hasFailedSync = ['Failed', 'Error'].includes(textAt(object, 'status.operationState.phase') ?? '');
+	const message =
+		textAt(object, 'status.health.message') ??
+		(hasFailedSync ? textAt(object, 'status.operationState.message') : null);
+	const reason = `its health is ${health}${message === null ? '' : `: ${normalizeStatusMessage(message)}`}`;
+	switch (health?.toLowerCase()) {
+		case undefined: {
+			return null;
+		}
+
+		case 'healthy':
+		case 'suspended': {
+			return reportReady();
+		}
+
+		case 'degraded':
+		case 'missing': {
+			return reportFailed(reason);
+		}
+
+		case 'progressing': {
+			return reportProgressing(reason);
+		}
+
+		default: {
+			return reportUnknown(reason);
+		}
+	}
+}
+
+/** The conditions that Gateway API routes have for each parent are judged together with those parents, by triage. */
+const evaluateCustomStatus = (object: ApiObject, group: string): HealthResult | null =>
+	evaluateConditions(getConditions(object)) ??
+	evaluateHealthField(object) ??
+	(group === 'gateway.networking.k8s.io' ? null : evaluateNestedConditions(object));
 
 /** Kinds that need a status to be evaluated. The API server always returns one, even if it is empty. */
 const statusRequiredEvaluators: ReadonlyMap<string, KindEvaluator> = new Map([
@@ -209,7 +267,7 @@ const evaluateByKind = (object: ApiObject, context: HealthContext): HealthResult
 
 	const evaluate = statusOptionalEvaluators.get(key);
 	return evaluate === undefined
-		? (evaluateConditions(object) ??
+		? (evaluateCustomStatus(object, group) ??
 				reportReady(isBuiltInGroup(group) ? null : 'it exists but does not report its health'))
 		: evaluate(object, context);
 };

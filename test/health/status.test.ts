@@ -140,6 +140,31 @@ describe('custom resources', () => {
 		],
 		['not an array', widget({conditions: 'none'}), 'ready', 'it exists but does not report its health'],
 	])('evaluates conditions: %s', check);
+
+	const rejected = {conditions: [condition('Admitted', 'False', 'HostAlreadyClaimed', 'another route is older')]};
+	const admitted = {conditions: [condition('Admitted', 'True')]};
+	it.each<TestCase>([
+		[
+			'a Route that no router admits',
+			widget({ingress: [rejected]}),
+			'failed',
+			'condition Admitted is False: HostAlreadyClaimed: another route is older',
+		],
+		[
+			'a Route that one router admits',
+			widget({ingress: [rejected, admitted]}),
+			'ready',
+			'it exists but does not report its health',
+		],
+		[
+			'a degraded Application',
+			widget({health: {status: 'Degraded'}, operationState: {phase: 'Failed', message: 'cannot apply'}}),
+			'failed',
+			'its health is Degraded: cannot apply',
+		],
+		['a healthy Application', widget({health: {status: 'Healthy'}}), 'ready', null],
+		['a health that is not understood', widget({health: {status: 'Amber'}}), 'unknown', 'its health is Amber'],
+	])('evaluates a status outside the conditions: %s', check);
 });
 
 describe('Deployment', () => {
