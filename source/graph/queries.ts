@@ -60,5 +60,7 @@ export const listControllers = (graph: ResourceGraph, target: NodeName): readonl
 /** Finds a controller that may change a field of a resource. */
 export const findFieldController = (graph: ResourceGraph, target: NodeName, path: FieldPath): ApiObject | undefined =>
 	listControllers(graph, target).find(({mayChange}) =>
-		mayChange.some(prefix => prefix.every((key, index) => path[index] === key)),
+		mayChange.some(prefix =>
+			prefix.every((key, index) => (key === '*' ? index < path.length : path[index] === key)),
+		),
 	)?.from;

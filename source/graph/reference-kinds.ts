@@ -65,6 +65,17 @@ function readBackend(source: ApiObject): Target | null {
 	return target === null || isUnused ? null : {...target, port};
 }
 
+/** Istio takes a host without dots for a Service in the same namespace. Other hosts can be outside the cluster. */
+function readIstioDestination(source: ApiObject): Target | null {
+	const host = textAt(source, 'destination.host') ?? '';
+	const [, name, namespace] = /^([a-z\d-]+)(?:\.([a-z\d-]+)\.svc\.cluster\.local)?$/u.exec(host) ?? [];
+	return name === undefined || source['weight'] === 0
+		? null
+		: {apiVersion: 'v1', kind: 'Service', name, ...(namespace !== undefined && {namespace})};
+}
+
+const istioProtocols = ['http', 'tls', 'tcp'];
+
 const checkPort: ReferenceKind['check'] = ({targets, to}) => (hasPort(targets[0]!, to.port) ? null : 'port');
 
 const readSelector = (from: ApiObject): Target | null =>
@@ -129,6 +140,18 @@ export const referenceKinds: readonly ReferenceKind[] = [
 		check: checkPort,
 	},
 	{type: 'backend', from: route, at: ['spec.rules[].backendRefs[]'], read: readBackend, check: checkPort},
+	{
+		type: 'backend',
+		from: /^Route\.route\.openshift\.io$/u,
+		at: ['spec.to', 'spec.alternateBackends[]'],
+		read: source => (source['weight'] === 0 ? null : named('Service')(source)),
+	},
+	{
+		type: 'backend',
+		from: /^VirtualService\.networking\.istio\.io$/u,
+		at: istioProtocols.map(protocol => `spec.${protocol}[].route[]`),
+		read: readIstioDestination,
+	},
 	{
 		type: 'backend',
 		from: /WebhookConfiguration\.admissionregistration\.k8s\.io$|^APIService\.apiregistration\.k8s\.io$/u,
@@ -262,6 +285,20 @@ export const referenceKinds: readonly ReferenceKind[] = [
 			['metadata', 'annotations', 'argo-rollouts.argoproj.io/managed-by-rollouts'],
 		],
 	},
+	{
+		type: 'controls',
+		from: rollout,
+		at: [
+			'spec.strategy.canary.trafficRouting.istio.virtualService',
+			'spec.strategy.canary.trafficRouting.istio.virtualServices[]',
+		],
+		read(source) {
+			const [name = '', namespace] = (textAt(source, 'name') ?? '').split('.');
+			const target = {apiVersion: 'networking.istio.io/v1', kind: 'VirtualService', name};
+			return name === '' ? null : {...target, ...(namespace !== undefined && {namespace})};
+		},
+		mayChange: istioProtocols.map(protocol => ['spec', protocol, '*', 'route', '*', 'weight']),
+	},
 	{type: 'controls', from: canary, at: ['spec.targetRef'], read: readTypedReference, mayChange: replicas},
 	{
 		type: 'controls',
@@ -278,6 +315,13 @@ export const referenceKinds: readonly ReferenceKind[] = [
 		from: /^ExternalSecret\.external-secrets\.io$/u,
 		at: ['spec'],
 		read: (spec, from) => named('Secret')({name: textAt(spec, 'target.name') ?? getName(from)}),
+		mayChange: [['data']],
+	},
+	{
+		type: 'produces',
+		from: /^SealedSecret\.bitnami\.com$/u,
+		at: ['metadata'],
+		read: (_metadata, from) => named('Secret')({name: getName(from)}),
 		mayChange: [['data']],
 	},
 	{

@@ -54,7 +54,7 @@ export type Edge = {
 	/** An edge whose target was not read, or could not be, is `unknown`. */
 	readonly state: 'resolved' | 'broken' | 'unknown';
 	readonly problem: EdgeProblem | null;
-	/** For a controller: the fields of the target that it may change, as path prefixes. */
+	/** For a controller: the fields of the target that it may change, as path prefixes. `*` stands for any list item. */
 	readonly mayChange: ReadonlyArray<readonly string[]>;
 };
 

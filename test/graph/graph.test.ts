@@ -113,6 +113,13 @@ describe('queries', () => {
 			'Service',
 			'spec.selector.rollouts-pod-template-hash',
 		],
+		[
+			'argoproj.io/v1alpha1',
+			'Rollout',
+			'strategy: {canary: {trafficRouting: {istio: {virtualService: {name: web}}}}}',
+			'VirtualService',
+			'spec.http.0.route.1.weight',
+		],
 		['external-secrets.io/v1', 'ExternalSecret', 'target: {name: web}', 'Secret', 'data.password'],
 	])('%s %s may change only its own fields', (...[apiVersion, kind, spec, targetKind, field]) => {
 		const controller = create(apiVersion, kind, 'controller', `spec: {${spec}}`);

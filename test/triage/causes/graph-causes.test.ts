@@ -125,6 +125,39 @@ describe('configuration', () => {
 		expect(findings[0]?.title).toEqual(wording('ExternalSecret/vault', 'sealed'));
 	});
 
+	const needsLogin = deployment({envFrom: [{secretRef: {name: 'login'}}]});
+	const withoutLogin = run(needsLogin, waiting('CreateContainerConfigError', 'secret "login" not found'));
+
+	it('names a SealedSecret that cannot be decrypted', async () => {
+		const status = condition('Synced', 'False', '', 'no key could decrypt secret (password)');
+		const {findings} = await diagnose({
+			live: [...withoutLogin, resource('bitnami.com/v1alpha1', 'SealedSecret', 'login', {status})],
+		});
+		expect(findings.map(({cause}) => cause?.code)).toEqual(['secret-not-produced']);
+		expect(findings[0]?.title).toEqual(wording('SealedSecret/login', 'no key could decrypt'));
+	});
+
+	it('does not wait for an ExternalSecret that only merges into a Secret', async () => {
+		const spec = {target: {creationPolicy: 'Merge'}};
+		const {findings} = await diagnose({
+			live: [...withoutLogin, resource('external-secrets.io/v1', 'ExternalSecret', 'login', {spec})],
+		});
+		expect(findings.map(({cause}) => cause?.code)).toEqual(['missing-secret']);
+		expect(JSON.stringify(findings[0]?.evidence)).toContain('Merge');
+	});
+
+	it.each([
+		['secrets-store.csi.k8s.io', false],
+		['disk.csi.example.test', true],
+	])('reports a missing Secret unless a volume may create it: %s', async (driver, isReported) => {
+		const web = deployment({envFrom: [{secretRef: {name: 'login'}}]}, {volumes: [{name: 'keys', csi: {driver}}]});
+		const codes = await listCodes({
+			before: [web, resource('v1', 'Secret', 'login', {})],
+			live: [...run(web), resource('v1', 'Secret', 'other', {})],
+		});
+		expect(codes.includes('missing-secret')).toBe(isReported);
+	});
+
 	const reader = deployment({envFrom: [{configMapRef: {name: 'settings'}}]});
 	const deletion = {
 		before: [reader, resource('v1', 'ConfigMap', 'settings', {}), resource('v1', 'ConfigMap', 'other', {})],
@@ -156,6 +189,21 @@ describe('Services', () => {
 	it('accepts UDP for a port that only omits its protocol', async () => {
 		const web = deployment({ports: [{containerPort: 80}], args: ['--listen=udp:80']});
 		expect(await listCodes({live: [...run(web), udp]})).toEqual([]);
+	});
+
+	it.each([
+		['route.openshift.io/v1', 'Route', (name: string) => ({to: {kind: 'Service', name}})],
+		['networking.istio.io/v1', 'VirtualService', (host: string) => ({http: [{route: [{destination: {host}}]}]})],
+	])('reports a misspelled destination in a %s %s', async (apiVersion, kind, buildSpec) => {
+		const routeTo = (name: string) => ({
+			live: [
+				...run(deployment()),
+				service('web', {port: 80}),
+				resource(apiVersion, kind, 'web', {spec: buildSpec(name)}),
+			],
+		});
+		expect(await listCodes(routeTo('wbe'))).toEqual(['backend-service-missing']);
+		expect(await listCodes(routeTo('web'))).toEqual([]);
 	});
 
 	it('accepts a missing TLS Secret if the load balancer has the certificate', async () => {

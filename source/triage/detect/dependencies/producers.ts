@@ -1,3 +1,4 @@
+import {textAt} from '../../../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
 import {formatResource, observe, suspect} from '../../causes/cause.ts';
@@ -19,9 +20,19 @@ export function traceToProducer(facts: Facts, cause: Cause): Cause | null {
 	}
 
 	const producer = getLiveObjectName(edge.from);
-	const condition = findConditionWithStatus(edge.from, 'Ready', 'False');
+	const condition =
+		findConditionWithStatus(edge.from, 'Ready', 'False') ?? findConditionWithStatus(edge.from, 'Synced', 'False');
 	if (condition === null && cause.code === 'missing-key') {
 		return null;
+	}
+
+	const policy = textAt(edge.from, 'spec.target.creationPolicy') ?? '';
+	if (['Merge', 'None'].includes(policy) && cause.code === 'missing-secret') {
+		const note = observe(
+			producer,
+			`has creationPolicy ${policy}, so it does not create ${formatResource(edge.to)}`,
+		);
+		return {...cause, evidence: [note, ...cause.evidence], explains: [cause.resource, producer]};
 	}
 
 	return explainFailure(cause, {
@@ -36,8 +47,8 @@ export function traceToProducer(facts: Facts, cause: Cause): Cause | null {
 			observe(
 				producer,
 				condition === null
-					? 'reports no error; its controller may not be running'
-					: `${condition.reason}: ${condition.message}`,
+					? 'reports no error'
+					: [condition.reason, condition.message].filter(part => part !== '').join(': '),
 			),
 		],
 		suspects: [suspect(producer, /^spec/u)],

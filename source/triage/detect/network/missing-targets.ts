@@ -1,7 +1,7 @@
 /** Reports references to resources that do not exist. What a reference is for decides how much that matters. */
 import {listControllers} from '../../../graph/queries.ts';
 import type {Reference, ReferenceType} from '../../../graph/types.ts';
-import {getAnnotations, getPodTemplate} from '../../../kubernetes/fields.ts';
+import {getAnnotations, getPodTemplate, listAt, textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatResource, buildChartFix, createCause, observe, suspect, buildReapplyFix} from '../../causes/cause.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
@@ -28,14 +28,21 @@ const assessGateway: Assessor = () => ({
 });
 
 /** The kubelet reports the reference once a pod fails on it. Until then, only the graph knows. */
-const assessPodInput: Assessor = (_facts, {health}, {kind, isOptional = false}) =>
-	isOptional || health?.status !== 'ready'
+const assessPodInput: Assessor = (_facts, {health, live}, target) => {
+	// The Secrets Store CSI driver keeps a synced Secret only while a pod mounts its volume.
+	const mayBeCreatedOnMount =
+		target.kind === 'Secret' &&
+		listAt(getPodTemplate(live), 'spec.volumes').some(
+			volume => textAt(volume, 'csi.driver') === 'secrets-store.csi.k8s.io',
+		);
+	return target.isOptional === true || health?.status !== 'ready' || mayBeCreatedOnMount
 		? null
 		: {
-				code: `missing-${kind.toLowerCase()}`,
+				code: `missing-${target.kind.toLowerCase()}`,
 				rule: 'not-ready',
 				impact: {level: 'risk', summary: 'Running pods continue, but no new pod can start.'},
 			};
+};
 
 /** Many StatefulSets never use pod DNS names, so the Service must have been removed or be in use. */
 const assessGoverningService: Assessor = (facts, statefulSet, service) => {

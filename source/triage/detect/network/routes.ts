@@ -29,7 +29,8 @@ import {
 import {isSameResource} from '../../facts/workloads.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 
-export const backendFields = /^(?:spec\.(?:rules|defaultBackend)|webhooks|spec\.service)/u;
+export const backendFields =
+	/^(?:spec\.(?:rules|defaultBackend|to\.|alternateBackends|(?:http|tls|tcp)\[.*\.destination)|webhooks|spec\.service)/u;
 
 const isIngress = ({apiVersion, kind}: ObjectName): boolean =>
 	kind === 'Ingress' && getApiGroup(apiVersion) === 'networking.k8s.io';
