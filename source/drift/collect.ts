@@ -25,6 +25,7 @@ import {formatCount} from '../shared/format.ts';
 import {createProgressStep, forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {
+	compareMovedResource,
 	compareStoredResource,
 	prepareApplyPredictions,
 	reportUnlistedResource,
@@ -37,6 +38,7 @@ import {createFluxNormalizer} from './flux-ignore.ts';
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
 import {findUnlistedResources, summarizeDrift} from './object-state.ts';
 import {indexAutoscalers, readDriftRelatedResources} from './related-objects.ts';
+import {moveToServedGroup} from './served-group.ts';
 import {markWaitingResources, toObservations} from './sequence.ts';
 import type {DriftReport, ObjectDrift} from './types.ts';
 
@@ -124,11 +126,12 @@ async function* compareRelease(
 	const {objects, invalid, hooks} = await readStoredManifest(session, chosen.release, scope, signal);
 	const kinds = await listKindsInHistory(history);
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
+	const targets = objects.map(object => moveToServedGroup(object, servedKinds));
 	prefetchHealthInputs(cluster, objects, signal);
 	const isFluxRelease = findHelmReleaseLabels(chosen.release.manifest) !== null;
 	const fluxReader = isFluxRelease ? await createReader(session, signal) : null;
 	const [liveResults, related, createPredictor, helmRelease] = await Promise.all([
-		cluster.read(objects, signal),
+		cluster.read(targets, signal),
 		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
 		prepareApplyPredictions(session, history, scope, signal),
 		fluxReader && readHelmRelease(fluxReader, history),
@@ -168,12 +171,13 @@ async function* compareRelease(
 			redactor.learnJson(omitManagedFields(result.value.value));
 		}
 
-		compared.push(compareStoredResource(object, result, context));
+		const isMoved = targets[index] !== object;
+		compared.push((isMoved ? compareMovedResource : compareStoredResource)(object, result, context));
 	}
 
 	for (const object of findUnlistedResources(
 		related.marked,
-		new Set([...objects, ...hooks].map(({address}) => address)),
+		new Set([...objects, ...targets, ...hooks].map(({address}) => address)),
 	)) {
 		redactor.learnJson(object.live);
 		compared.push(reportUnlistedResource(object, context));

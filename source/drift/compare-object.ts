@@ -367,6 +367,18 @@ export function compareStoredResource(
 	}
 }
 
+/** The fields of a removed API version differ from those of its replacement, so they are not compared. */
+export function compareMovedResource(
+	object: ManifestObject,
+	result: Result<ResourceLookup>,
+	context: DriftCheckContext,
+): ObjectDrift {
+	const why = `It exists, but was not compared, because ${object.apiVersion} is no longer served.`;
+	return result.ok && result.value.found === 'here'
+		? {...reportUnknownResource(object, why), live: result.value.value}
+		: compareStoredResource(object, result, context);
+}
+
 export const reportUnlistedResource = (object: UnlistedResource, context: DriftCheckContext): ObjectDrift =>
 	reportUnmatchedResource(
 		object,
