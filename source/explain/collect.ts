@@ -1,4 +1,5 @@
 import {findSerializedSecretData} from '../redact/dumped-objects.ts';
+import {readArchive, type Archive} from '../release/input/archive.ts';
 import {hasGzipMagic} from '../release/record/gzip.ts';
 import type {LocalSession} from '../session/decode-file.ts';
 import {createProgressStep, type AsyncTask} from '../shared/progress.ts';
@@ -53,12 +54,28 @@ const getLogReadHint = ({code, isTooLarge}: AppError, command: string): string |
 			: null;
 };
 
+/** GitHub's log archive has one file for each job, and the same lines again in a folder with one file for each step. */
+function joinArchivedLogs({entries}: Archive): string | null {
+	const logs = entries.filter(({name}) => /\.(?:txt|log)$/iu.test(name));
+	const jobs = logs.filter(({name}) => !name.includes('/'));
+	const texts = (jobs.length > 0 ? jobs : logs)
+		.toSorted((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}))
+		.flatMap(({bytes}) => decodeTextFile(bytes)?.replace(/\n?$/u, '\n') ?? []);
+	return texts.length === 0 ? null : texts.join('');
+}
+
 const decodeLogText = (
 	bytes: Uint8Array,
 	name: string,
 	{path, call: command = defaultExplainCommand}: LogInput,
 ): Result<string> => {
-	const text = decodeTextFile(bytes);
+	const archive = readArchive(bytes, maxExplainLogBytes);
+	if (archive !== null && archive.error !== null) {
+		const reason = archive.error === 'too-big' ? 'too large' : 'damaged';
+		return fail('input-unreadable', `${name} is an archive that is ${reason}.`, 'Unpack it, and pass one log.');
+	}
+
+	const text = archive === null ? decodeTextFile(bytes) : joinArchivedLogs(archive);
 	if (text !== null) {
 		return ok(text);
 	}

@@ -1,5 +1,6 @@
 /** Wires up the file-based backends, including the demo. */
-import {isSnapshotFile, openDirectory} from '../offline/files/open.ts';
+import {readSnapshotBytes} from '../offline/files/find-snapshot.ts';
+import {openDirectory} from '../offline/files/open.ts';
 import {filterDriver} from '../offline/files/storage.ts';
 import {createMemoryBackend} from '../offline/memory/backend.ts';
 import {createRecordedCluster} from '../offline/memory/cluster.ts';
@@ -44,6 +45,7 @@ const openInputPath = async (path: string, options: SessionOptions, {files}: Loc
 
 const createSnapshotBackend = async (
 	path: string,
+	bytes: Result<Uint8Array>,
 	options: SessionOptions,
 	services: LocalServices,
 ): Promise<Result<Backend>> => {
@@ -52,10 +54,9 @@ const createSnapshotBackend = async (
 		return driver;
 	}
 
-	const [{unpackSnapshot}, {replaySnapshot}, bytes] = await Promise.all([
+	const [{unpackSnapshot}, {replaySnapshot}] = await Promise.all([
 		import('../report/snapshot/archive.ts'),
 		import('../report/snapshot/replay.ts'),
-		services.files.readInput(path, maxInputBytes, new AbortController().signal),
 	]);
 	const snapshot = bytes.ok ? unpackSnapshot(bytes.value, path) : bytes;
 	if (!snapshot.ok) {
@@ -75,8 +76,9 @@ export const createFileBackend = async (
 	options: SessionOptions,
 	services: LocalServices,
 ): Promise<Result<Backend>> => {
-	if (await isSnapshotFile(path)) {
-		return createSnapshotBackend(path, options, services);
+	const snapshot = await readSnapshotBytes(path, services.files);
+	if (snapshot !== null) {
+		return createSnapshotBackend(path, snapshot, options, services);
 	}
 
 	const opened = await openInputPath(path, options, services);

@@ -1,4 +1,5 @@
 import {gzipSync} from 'node:zlib';
+import {zipSync} from 'fflate';
 import {describe, expect, it} from 'vitest';
 import {explainLogFile, maxExplainLogBytes} from '../../source/explain/collect.ts';
 import {createRedactor} from '../../source/redact/redactor.ts';
@@ -33,6 +34,12 @@ describe('explainLogFile', () => {
 			ok: true,
 			value: {findings: [{row: 'stale-upgrade-lock', line: 2}], isWhole: true, lines: 2},
 		});
+	});
+
+	it("reads each job in GitHub's log archive once", async () => {
+		const log = Buffer.from(`begin\n${lock}`);
+		const {result} = await explain(zipSync({'0_deploy.txt': log, 'deploy/3_Run helm.txt': log}), 'logs.zip');
+		expect(result).toMatchObject({ok: true, value: {findings: [{row: 'stale-upgrade-lock', line: 2}], lines: 2}});
 	});
 
 	it('reads UTF-16 output from PowerShell', async () => {

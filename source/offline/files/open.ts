@@ -1,7 +1,4 @@
-import {createReadStream} from 'node:fs';
-import {buffer} from 'node:stream/consumers';
-import {hasSnapshotHeader} from '../../report/snapshot/archive.ts';
-import {readFile, stat} from 'node:fs/promises';
+import {readFile} from 'node:fs/promises';
 import path from 'node:path';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
@@ -73,16 +70,6 @@ const readScenario = async (
 	}
 
 	return ok({...facts, records, objects});
-};
-
-/** Only regular files are inspected, because a pipe cannot be read twice. `openDirectory` reports any read error. */
-export const isSnapshotFile = async (file: string): Promise<boolean> => {
-	try {
-		const stats = await stat(file);
-		return stats.isFile() && hasSnapshotHeader(await buffer(createReadStream(file, {end: 1023})));
-	} catch {
-		return false;
-	}
 };
 
 /**
