@@ -4,7 +4,13 @@ import {buildHistory} from '../release/history/build.ts';
 import {getRecordReleaseName} from '../release/history/identity.ts';
 import {parseDescription, type DescriptionKind} from '../release/history/status.ts';
 import type {History} from '../release/history/types.ts';
-import {maxInputBytes, parseInput, type InputLimits, type ParsedInput} from '../release/input/parse-input.ts';
+import {
+	maxInputBytes,
+	parseInput,
+	shareLimit,
+	type InputLimits,
+	type ParsedInput,
+} from '../release/input/parse-input.ts';
 import type {DumpParseError} from '../release/input/read-objects.ts';
 import {createDecodeError} from '../release/record/decode-errors.ts';
 import {decodeRecord} from '../release/record/decode-record.ts';
@@ -38,7 +44,8 @@ const createUnparsableRecord = ({message, line, record}: DumpParseError): Decode
 });
 
 /** Decodes every record in an input. A document with a syntax error counts as a record if it names one. */
-export const decodeInput = (bytes: Uint8Array, limits: InputLimits, name = 'input'): DecodedInput => {
+export const decodeInput = (bytes: Uint8Array, inputLimits: InputLimits, name = 'input'): DecodedInput => {
+	const limits = shareLimit(inputLimits);
 	const {records, bare, others, ...input} = parseInput(bytes, name, limits);
 	return {
 		...input,

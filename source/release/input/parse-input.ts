@@ -7,7 +7,13 @@ import {diagnoseInvalidJson} from '../record/decode-errors.ts';
 import type {DecodeLimits} from '../record/decode-payload.ts';
 import {gunzip, hasGzipMagic} from '../record/gzip.ts';
 import {readArchive, type Archive} from './archive.ts';
-import {decodeBarePayload, isReleaseJson, readBareRecords, type BareRecord} from './bare-payload.ts';
+import {
+	decodeBarePayload,
+	isReleaseJson,
+	readBareRecords,
+	readEmbeddedRecords,
+	type BareRecord,
+} from './bare-payload.ts';
 import {findSections, type InputSection} from './pasted-text.ts';
 import {parseDumpSections, type DumpParseError, type NonRecordObject} from './read-objects.ts';
 
@@ -125,6 +131,11 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 	}
 
 	const {records, others, syntaxErrors} = parseDumpSections(documents, name);
+	const embedded = records.length + others.length > 0 ? [] : readEmbeddedRecords(text, bare.length, name, limits);
+	if (embedded.length > 0) {
+		return {...createEmptyInput('payload'), bare: embedded, notes: [`${name}: ignored surrounding text.`]};
+	}
+
 	const start = text.slice(0, 4096);
 	const command =
 		records.length + bare.length + others.length > 0
@@ -256,6 +267,17 @@ const parseInputBytes = (bytes: Uint8Array, context: InputParseContext): ParsedI
 	return text === null ? createEmptyInput('binary') : parseInputText(text, context);
 };
 
+/** Makes the records that are decoded with these limits share the limit for one input. */
+export const shareLimit = (limits: InputLimits): InputLimits => ({
+	shared: {bytes: Math.max(limits.maxBytes, limits.maxInputBytes ?? maxInputBytes)},
+	...limits,
+});
+
 /** Never throws. `name` appears in messages and in the origin of each record. */
 export const parseInput = (bytes: Uint8Array, name: string, limits: InputLimits): ParsedInput =>
-	parseInputBytes(bytes, {name, limits, depth: 0, budget: {bytes: limits.maxInputBytes ?? maxInputBytes}});
+	parseInputBytes(bytes, {
+		name,
+		limits: shareLimit(limits),
+		depth: 0,
+		budget: {bytes: limits.maxInputBytes ?? maxInputBytes},
+	});

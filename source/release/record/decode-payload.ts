@@ -247,6 +247,8 @@ export type DecodedPayload = Pick<DecodedRecord, 'ok' | 'release' | 'layers' | '
 export type DecodeLimits = {
 	/** The maximum decompressed size of one record. */
 	readonly maxBytes: number;
+	/** What is left for all the records of one input together. Decoding reduces it. */
+	readonly shared?: {bytes: number};
 };
 
 /** The layer at which decoding starts. `gzip` also covers uncompressed JSON, which Helm accepts in its place. */
@@ -282,20 +284,22 @@ const decodeBase64Layer = (layer: 'outer-base64' | 'base64', input: Uint8Array):
 	};
 };
 
-function decodeGzipLayer(input: Uint8Array, {maxBytes}: DecodeLimits): DecodeLayerResult {
-	const unpacked = gunzip(input, maxBytes);
+function decodeGzipLayer(input: Uint8Array, {maxBytes, shared = {bytes: Infinity}}: DecodeLimits): DecodeLayerResult {
+	const unpacked = gunzip(input, Math.min(maxBytes, shared.bytes));
 	if (unpacked.ok) {
+		shared.bytes -= unpacked.bytes.length;
 		return unpacked;
 	}
 
 	const {code, offset, detail} = unpacked.error;
+	const limit = shared.bytes < maxBytes ? 'the limit for all records of one input' : `${maxBytes} bytes`;
 	return {
 		ok: false,
 		error: createDecodeError(code, {
 			offset,
 			detail:
 				code === 'too-big'
-					? `${maxBytes} bytes`
+					? limit
 					: [detail, offset === null ? null : `at byte ${offset}`].filter(part => part !== null).join(', '),
 		}),
 	};

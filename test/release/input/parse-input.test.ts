@@ -166,3 +166,32 @@ describe('archives', () => {
 		expect(decode(bytes, 'backup.tgz').problems).toMatchObject([{code: 'input-unreadable', message}]);
 	});
 });
+
+describe('a payload in the middle of a line', () => {
+	const outer = toBase64(payload);
+
+	it.each([
+		['a CI prefix', `deploy\tRun kubectl\t2026-11-02T02:33:06.1234567Z ${outer}`],
+		['custom-columns', `NAME                        DATA\nsh.helm.release.v1.web.v1   ${outer}\n`],
+		['cat -n', `     1\tapiVersion: v1\n     2\tdata:\n     3\t  release: ${outer}\n     4\tkind: Secret\n`],
+		['a Go map', `map[release:${outer}]`],
+	])('is found behind %s', (_title, text) => {
+		expect(getBodies(decode(text))).toEqual(getBodies(decode(outer)));
+	});
+
+	it('is found beside one that starts its line', () => {
+		expect(decode(`${outer}\nweb   ${outer}\n`).records).toHaveLength(2);
+	});
+
+	it('is not confused with other gzip data', () => {
+		const other = gzipSync('some text that is long enough, and is not a release').toString('base64');
+		expect(decode(`Cached ${other} for later`)).toMatchObject({kind: 'text', records: []});
+	});
+});
+
+it('counts all the records of an input toward one limit', () => {
+	const large = encodePayload(releaseWith({manifest: 'a'.repeat(400_000)}));
+	const dump = Array.from({length: 3}, () => formats.yaml(large)).join('\n---\n');
+	const {records} = decodeInput(Buffer.from(dump), {maxBytes: 500_000, maxInputBytes: 1_000_000});
+	expect(records.map(({decodeError}) => decodeError?.code)).toEqual([undefined, undefined, 'too-big']);
+});
