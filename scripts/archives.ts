@@ -22,6 +22,9 @@ const runtimePackages: Readonly<Record<string, string>> = {
 
 const outputFolder = 'archives';
 
+/** Helm names an installed plugin after its folder. Two folders with one plugin name would disable all plugins. */
+const topFolder = 'helm-triage';
+
 /** `npm ci` installs only this machine's runtime, so each one is downloaded and verified against the lock file. */
 async function addRuntime(runtime: LockedPackage, folder: string, downloads: string): Promise<void> {
 	const id = `${runtime.name}@${runtime.version}`;
@@ -68,10 +71,10 @@ async function buildArchive(platform: string): Promise<string> {
 	const file = path.join(outputFolder, `${name}.tar.gz`);
 	const staging = await mkdtemp(path.join(os.tmpdir(), 'helm-triage-archive-'));
 	try {
-		const folder = path.join(staging, name);
+		const folder = path.join(staging, topFolder);
 		await addProgram(folder);
 		await addRuntime(getLockedPackage(`node_modules/${runtimePackages[platform]!}`), folder, staging);
-		await create({file, cwd: staging, gzip: true, portable: true}, [name]);
+		await create({file, cwd: staging, gzip: true, portable: true}, [topFolder]);
 	} finally {
 		await rm(staging, {recursive: true});
 	}

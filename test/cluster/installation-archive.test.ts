@@ -16,7 +16,7 @@ import {chart, majors} from './harness/trial.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'helm-triage-archive-'));
 const platform = `${process.platform}-${process.arch}`;
-const extracted = path.join(root, `helm-triage-${version}-${platform}`);
+const extracted = path.join(root, 'helm-triage');
 const bin = path.join(root, 'bin');
 const command = path.join(bin, 'helm-triage');
 
@@ -29,7 +29,12 @@ beforeAll(async () => {
 	symlinkSync(path.resolve('node_modules'), path.join(project, 'node_modules'));
 	await runAsUser('npm', ['run', 'archives', platform], {cwd: project});
 	await execa('sha256sum', ['--check', 'SHA256SUMS'], {cwd: path.join(project, 'archives')});
-	await execa('tar', ['-xzf', path.join(project, 'archives', `${path.basename(extracted)}.tar.gz`), '-C', root]);
+	await execa('tar', [
+		'-xzf',
+		path.join(project, 'archives', `helm-triage-${version}-${platform}.tar.gz`),
+		'-C',
+		root,
+	]);
 	rmSync(project, {recursive: true});
 
 	mkdirSync(bin);
