@@ -1,5 +1,6 @@
 import path from 'node:path';
 import {parseArgs} from 'node:util';
+import {fail, ok, type Result} from '../shared/result.ts';
 import type {SessionOptions} from '../shared/session-options.ts';
 
 /** Helm reads each of these settings from its flag or else its variable. Sessions read only the variables. */
@@ -46,4 +47,20 @@ export function adoptHelmFlags(own: Connection, [program = '', ...args]: readonl
 		asGroups: asGroups.length > 0 ? asGroups : (values['kube-as-group'] ?? []).flatMap(group => read(group) ?? []),
 		environment: {...own.environment, ...Object.fromEntries(variables)},
 	};
+}
+
+/**
+ * Helm removes `--namespace` and the `--kube-*` flags from a plugin's arguments, even after `--`, and sets variables
+ * instead. Only Helm reads those, so another program could deploy to the wrong cluster.
+ */
+export function checkPluginCommand(environment: Connection['environment'], [program]: readonly string[]): Result<null> {
+	return environment['HELM_PLUGIN_NAME'] !== 'triage' ||
+		program === undefined ||
+		/^helm\d?(?:\.exe)?$/u.test(path.basename(program))
+		? ok(null)
+		: fail(
+				'usage',
+				`As a Helm plugin, watch cannot run ${program}: Helm removes flags such as --namespace and --kube-context from the command.`,
+				'Run `helm-triage watch` instead of `helm triage watch`.',
+			);
 }

@@ -23,7 +23,7 @@ import {
 	type Conclusion,
 } from '../../watch/conclusion.ts';
 import {ReleaseFollower} from '../../watch/follow.ts';
-import {adoptHelmFlags} from '../../watch/helm-flags.ts';
+import {adoptHelmFlags, checkPluginCommand} from '../../watch/helm-flags.ts';
 import {formatSection} from '../../watch/hook-logs.ts';
 import {runUserCommand, trapSignals, type CommandExit} from '../../watch/process.ts';
 import {unwrap} from '../command-error.ts';
@@ -305,6 +305,7 @@ export const watchCommand: Command = {
 				? resolveReleaseArgument(context, watchCommand, {revisions: false})
 				: fail('usage', 'watch needs a cluster, because files do not change.', 'Remove --from.'),
 		);
+		unwrap(checkPluginCommand(context.options.environment, context.trailing));
 		return (context.trailing.length > 0 ? watchUserCommand : watchOtherClient)(context, release);
 	},
 };

@@ -25,6 +25,13 @@ describe('watch with a command', () => {
 		expect(stderr).toContain('the command runs anyway');
 	});
 
+	it('refuses a command other than Helm as a plugin, where it would lose its cluster flags', async () => {
+		const result = await runBundle(bundle.cli, [...withoutCluster, ...node('console.log("ran")')], {
+			environment: {HELM_PLUGIN_NAME: 'triage'},
+		});
+		expect(result).toMatchObject({code: 2, stdout: ''});
+	});
+
 	it.each(['SIGINT', 'SIGTERM', 'SIGHUP'])('forwards %s and waits for the command', async signal => {
 		const script = `process.on("${signal}", () => process.exit(17)); setInterval(Date, 1000); process.kill(process.ppid, "${signal}")`;
 		expect(await runBundle(bundle.cli, [...withoutCluster, ...node(script)])).toMatchObject({code: 17});
