@@ -1,13 +1,19 @@
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Lists the programs that can reach the user's clipboard. Over SSH, they would reach that of the wrong machine. */
+/** Lists the programs that can reach the user's clipboard. Over SSH, only tmux reaches the right machine. */
 export function listClipboardCommands(
 	environment: Environment,
 	platform: string,
 ): ReadonlyArray<readonly [string, ...string[]]> {
 	const has = (name: string): boolean => (environment[name] ?? '') !== '';
-	if (has('SSH_CONNECTION') || has('SSH_TTY') || !has('PATH')) {
+	// By default, tmux ignores OSC 52 from a program, but passes its own buffers on to the terminal.
+	const tmux = has('TMUX') ? [['tmux', 'load-buffer', '-w', '-'] as const] : [];
+	if (!has('PATH')) {
 		return [];
+	}
+
+	if (has('SSH_CONNECTION') || has('SSH_TTY')) {
+		return tmux;
 	}
 
 	return [
@@ -16,6 +22,7 @@ export function listClipboardCommands(
 		...(has('DISPLAY')
 			? [['xclip', '-selection', 'clipboard'] as const, ['xsel', '--clipboard', '--input'] as const]
 			: []),
+		...tmux,
 	];
 }
 

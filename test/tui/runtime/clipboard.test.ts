@@ -16,3 +16,9 @@ it('leaves the clipboard of a remote machine alone', () => {
 	expect(listClipboardCommands({PATH: '/bin'}, 'darwin')).toEqual([['pbcopy']]);
 	expect(listClipboardCommands({PATH: '/bin', SSH_TTY: '/dev/ttys0'}, 'darwin')).toEqual([]);
 });
+
+it('copies through tmux, also over SSH', () => {
+	expect(listClipboardCommands({PATH: '/bin', SSH_TTY: '/dev/ttys0', TMUX: 'socket,1,0'}, 'darwin')).toEqual([
+		['tmux', 'load-buffer', '-w', '-'],
+	]);
+});
