@@ -65,6 +65,21 @@ it('does not take an overridden variable for an address', async () => {
 	expect(await listSettings({live, logs: refused}, 'call')).toHaveLength(1);
 });
 
+it.each([
+	['kubectl-edit', true],
+	['an-operator', false],
+])('reports a server that %s scaled to zero, if the chart sets no replicas: %s', async (manager, isReported) => {
+	const declared = workload({name: 'api'});
+	const withReplicas = (replicas?: number): Manifest => ({
+		...declared,
+		spec: {...(declared['spec'] as object), replicas},
+	});
+	const scaled = writtenBy(withReplicas(0), {manager, time: 9890, fields: {'f:spec': {'f:replicas': {}}}});
+	const others = [...serve(client), apiService()];
+	const codes = await listCodes({stored: [...others, withReplicas()], live: [...others, scaled], logs});
+	expect(codes.includes('scaled-to-zero')).toBe(isReported);
+});
+
 describe('a NetworkPolicy', () => {
 	const code = 'network-policy-denies-call';
 	const recently = (policy: Manifest): Manifest =>

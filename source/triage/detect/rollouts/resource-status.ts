@@ -1,4 +1,5 @@
 import {isResourceIgnored} from '../../../drift/ignore.ts';
+import {isPersonManager} from '../../../drift/managed-fields/managers.ts';
 import type {ObjectDrift} from '../../../drift/types.ts';
 import {isHeadless} from '../../../graph/ports.ts';
 import {formatStatusReason} from '../../../health/messages.ts';
@@ -15,7 +16,7 @@ import {listSymptoms} from '../../evidence/symptoms.ts';
 import {getLiveGraph, getStoredGraph} from '../../resources/graphs.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
+import {buildPatchFix, createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import {wasDeletedByPlan} from '../../facts/unfinished-plan.ts';
@@ -56,9 +57,9 @@ function isSpareService(facts: Facts, resource: ObjectDrift): boolean {
  * autoscaler manages, so scaling to zero on demand is not reported.
  */
 function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
-	const replicas = resource.changes.find(
+	const scaling = [...resource.changes, ...resource.extras.filter(({blame}) => isPersonManager(blame?.manager))].find(
 		({path, after}) => formatFieldPath(path) === 'spec.replicas' && after === 0,
-	)?.before;
+	);
 	if (
 		!servingKinds.has(resource.kind) ||
 		isResourceIgnored(resource) ||
@@ -70,14 +71,24 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 
 	const name = formatResource(resource);
 	const shared = {rule: 'drift', resource, suspects: [suspect(resource, /^spec\.replicas$/u)]} as const;
-	if (typeof replicas === 'number') {
+	if (scaling !== undefined) {
+		const isDeclared = typeof scaling.before === 'number';
 		return createCause({
 			...shared,
 			code: 'scaled-to-zero',
 			summary: `${name} was scaled to 0 replicas outside Helm`,
 			impact: {level: 'outage', summary: 'It runs no pods.'},
-			evidence: [observe(resource, `spec.replicas is 0, but the manifest has ${replicas}`)],
-			fixes: [offerEditRevert(facts, [resource])],
+			evidence: [
+				observe(
+					resource,
+					`spec.replicas is 0, but the manifest ${isDeclared ? `has ${scaling.before}` : 'does not set it'}`,
+				),
+			],
+			fixes: [
+				isDeclared
+					? offerEditRevert(facts, [resource])
+					: buildPatchFix(facts, `Scale ${name} to 1 replica`, resource, [['spec', 'replicas'], 1]),
+			],
 			prefersFix: true,
 		});
 	}
