@@ -57,7 +57,7 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			ui.type('it was killed by this test\r');
 			await ui.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
 			ui.press('open');
-			await ui.see('Preflight passed', 'to revision 1', 'helm rollback screen 1');
+			await ui.see('Preflight passed', 'to revision 1', 'Deployment/screen');
 			ui.press('run');
 			await ui.see('Type the release name');
 			ui.type('screen\r');

@@ -84,7 +84,7 @@ describe('a server that rejects every request', () => {
 	});
 
 	it.each([
-		['nothing has changed', {revisions: [{}], live: serve(workload()), logs: {'web-0': rejections}}],
+		['nothing has changed', {revisions: [{created: 2000}], live: serve(workload()), logs: {'web-0': rejections}}],
 		[
 			'some requests succeed',
 			{...upgraded, logs: {'web-0': [...rejections, ...repeat(request(200), 9802)].toSorted()}},
