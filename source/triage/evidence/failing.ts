@@ -169,7 +169,10 @@ const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
 		}
 
 		// The desired number of pods is not known here, so a count of ready ones would mislead during a rollout.
-		const count = unready.length === pods.length ? formatCount(pods.length, 'pod') : `${unready.length} of ${pods.length} pods`;
+		const count =
+			unready.length === pods.length
+				? formatCount(pods.length, 'pod')
+				: `${unready.length} of ${pods.length} pods`;
 		return [{type: 'neighbor', path: [resource], status: `${count} not ready: ${describeUnreadyPod(worst)}`}];
 	};
 

@@ -23,7 +23,11 @@ function offerRollback(facts: Facts): Option | null {
 	// Triage of a working release sends no dry runs, so the command shows the plan instead of running it.
 	return option?.request === undefined || option.command === null
 		? option
-		: {...option, helmCommand: undefined, command: buildTriageCommand(facts, {...option.request, dryRun: true}).command};
+		: {
+				...option,
+				helmCommand: undefined,
+				command: buildTriageCommand(facts, {...option.request, dryRun: true}).command,
+			};
 }
 
 /** A rollback is left out, because undoing it would restore the revision that someone has just abandoned. */
