@@ -60,6 +60,8 @@ type LogWindow = {
 	readonly startedAt: number | null;
 	/** What the container or its predecessor logged before the latest change. */
 	readonly earlier?: readonly LogEntry[];
+	/** Whether a server that rejects every request is taken to do so on purpose. */
+	readonly expectsRejections?: boolean;
 };
 
 const showsRecovery = (entry: LogEntry): boolean => reportsSuccess(entry) || reportsFinishedWork(entry);
@@ -209,7 +211,7 @@ export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): Err
 	const relevant = log.filter(entry => !isRoutine(entry));
 	const entries = relevant.filter(({time}) => time === null || time >= (window.now ?? 0) - windowMs);
 	const requests = entries.filter(({request}) => request !== null);
-	const isRejecting = rejectsEveryRequest(requests);
+	const isRejecting = window.expectsRejections !== true && rejectsEveryRequest(requests);
 	const failedRequests = isRejecting
 		? requests.slice(requests.findLastIndex(({request}) => request!.status < 400) + 1)
 		: requests.filter(request => isError(request));

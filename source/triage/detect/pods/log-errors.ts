@@ -7,6 +7,7 @@ import {
 	isRoutine,
 	findErrorTrend,
 	isApplicationError,
+	rejectsEveryRequest,
 	type ErrorTrend,
 } from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
@@ -76,19 +77,17 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 	const startedAt = getStartTime(workload, log);
 	const earlierLogs = listEarlierLogs(facts, workload, log.source.container);
 	const entries = getLogEntries(facts, log);
-	const trend = findErrorTrend(entries, {now: facts.now, startedAt, earlier: earlierLogs.flat()});
+	// A server may turn clients away on purpose, so that is a failure only if it is new.
+	const expectsRejections = !hasRecentChange(facts) || earlierLogs.some(item => rejectsEveryRequest(item));
+	const trend = findErrorTrend(entries, {now: facts.now, startedAt, earlier: earlierLogs.flat(), expectsRejections});
 	if (trend === null) {
 		return null;
 	}
 
 	const earlier = earlierLogs.find(item => continuesTrend(trend, item));
-	// A server may turn clients away on purpose, so that is a failure only if it is new.
-	const isRejection = trend.errors[0]!.request !== null && !isError(trend.errors[0]!);
-	const earlierSince = earlier?.find(entry => isRejection || isApplicationError(entry))?.time ?? null;
+	const earlierSince = earlier?.find(entry => isApplicationError(entry))?.time ?? null;
 	const isPast = endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time, startedAt);
-	const isUnexplainedRejection = isRejection && !(hasRecentChange(facts) && earlierSince === null);
-	const support =
-		trend.isSustained && !isPast && !isUnexplainedRejection ? findSupport(trend, entries, earlierLogs) : null;
+	const support = trend.isSustained && !isPast ? findSupport(trend, entries, earlierLogs) : null;
 	// Old errors are still an incident if little else happens, unless the application has lived with them for a day.
 	const isOutage =
 		trend.errors.length > trend.total / 2 &&
@@ -145,9 +144,7 @@ function describeSample(
 	}
 
 	const doubt =
-		request === null
-			? 'It is unknown whether they are new or affect users: no failed request was seen, and there is too little earlier log to compare with.'
-			: 'Nothing shows whether that is intended.';
+		'It is unknown whether they are new or affect users: no failed request was seen, and there is too little earlier log to compare with.';
 	return earlierSince === null
 		? {symptom, impact: {level: 'info', summary: `${rate}. ${doubt}`}}
 		: {
