@@ -1,5 +1,5 @@
 /** Plans an option of triage with the action that its command would run. */
-import {isAddressOf} from '../manifest/address.ts';
+import {formatResourceAddress} from '../manifest/address.ts';
 import type {Session} from '../session/types.ts';
 import {drainSteps} from '../shared/progress.ts';
 import type {AppError} from '../shared/result.ts';
@@ -11,12 +11,17 @@ import type {DiagnosedSession} from './plan/facts.ts';
 import {getUnacknowledgedBlockers, type Plan, type PlanBlocker, type RollbackPlan} from './plan/types.ts';
 import {planAction} from './registry.ts';
 
-function classifyBlocker(blocker: PlanBlocker, {id}: Option): PreflightBlocker['kind'] | 'inconclusive' {
+function classifyBlocker(
+	blocker: PlanBlocker,
+	{id}: Option,
+	{consequences = []}: Plan,
+): PreflightBlocker['kind'] | 'inconclusive' {
 	const {code, object, subcode} = blocker;
+	const affected = consequences.find(({resource}) => formatResourceAddress(resource) === object)?.resource;
 	// A fix applies the latest revision again on purpose. An edit of a ConfigMap is shown in the plan and backed up.
 	const isRoutine =
 		(id === 'fix' && ['same-manifest', 'target-not-completed'].includes(code)) ||
-		(code === 'loses-values' && isAddressOf('ConfigMap', object)) ||
+		(code === 'loses-values' && affected?.kind === 'ConfigMap') ||
 		// Adoption is offered without a release only after its install has failed.
 		(id === 'adopt' && code === 'release-missing') ||
 		subcode === 'recreation';
@@ -31,7 +36,7 @@ function describePlan(
 	const {backend, diagnosed} = session;
 	const blockers = getUnacknowledgedBlockers(plan).map(blocker => ({
 		...blocker,
-		kind: classifyBlocker(blocker, option),
+		kind: classifyBlocker(blocker, option, plan),
 		canAcknowledge: blocker.acknowledge !== null,
 	}));
 	const gap =

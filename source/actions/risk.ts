@@ -1,6 +1,5 @@
 /** Rates a plan. Triage shows the same rating for each option that it has planned. */
 import {policyFlagNames} from '../config/policy.ts';
-import {shortenAddress} from '../diff/condense.ts';
 import {getRevisionByNumber, getRollbackTarget} from '../release/history/revisions.ts';
 import {isPending} from '../release/history/status.ts';
 import type {History, Revision} from '../release/history/types.ts';
@@ -28,7 +27,7 @@ const formatNames = (names: readonly string[]): string => joinWithAnd([...new Se
 function assessConsequences({consequences = []}: Plan): readonly RiskReason[] {
 	const {'data-loss': losses = [], outage = [], unknown = []} = Object.groupBy(consequences, ({impact}) => impact);
 	const describe = (items: typeof consequences): string =>
-		formatNames(items.map(({object}) => shortenAddress(object)));
+		formatNames(items.map(({resource}) => `${resource.kind}/${resource.name}`));
 	const reasons: RiskReason[] = [];
 	if (losses.length > 0) {
 		const level = losses.some(loss => isSeriousLoss(loss)) ? 'high' : 'medium';

@@ -78,4 +78,4 @@ export const describeEffect = (
 	kind: Consequence['kind'],
 	impact: Consequence['impact'],
 	message: string,
-): Consequence => ({kind, impact, object: getAddress(object), isDeleted: false, isDirect: false, message});
+): Consequence => ({kind, impact, resource: getLiveObjectName(object), isDeleted: false, isDirect: false, message});

@@ -120,10 +120,7 @@ export const describePodStorage = ({source, pods, isReplaced}: PodRemoval): read
 	const claims = (pods ?? []).flatMap(pod =>
 		listNames([pod], 'ephemeral').map(volume => ({
 			...note,
-			object: getAddress({
-				...claimType,
-				metadata: {namespace: getNamespace(pod), name: `${getName(pod)}-${volume}`},
-			}),
+			resource: {...claimType, namespace: getNamespace(pod), name: `${getName(pod)}-${volume}`},
 			isDeleted: true,
 		})),
 	);

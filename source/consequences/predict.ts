@@ -1,6 +1,8 @@
 import {listClaimNames, listClaimPrefixes} from '../graph/claims.ts';
 import {getFinalizers, getName, getNamespace, getUid, textAt} from '../kubernetes/fields.ts';
+import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import {formatWorkload} from '../kubernetes/workloads.ts';
+import {formatResourceAddress} from '../manifest/address.ts';
 import type {History} from '../release/history/types.ts';
 import {compact} from '../shared/compact.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
@@ -119,7 +121,7 @@ const describeDeletions = (deletions: readonly Deletion[], context: Context): re
 	const assessed = deletions.map(deletion => ({...deletion, loss: findLoss(deletion, context)}));
 	const harmless = Map.groupBy(assessed, ({cause, loss}) => (loss === null ? cause : null));
 	return assessed.flatMap(({object, cause, loss, hasOwnCause = false}): Consequence[] => {
-		const base = {object: getAddress(object), isDeleted: true, isDirect: cause === null, live: object};
+		const base = {resource: getLiveObjectName(object), isDeleted: true, isDirect: cause === null, live: object};
 		if (loss !== null) {
 			const {detail, ...rest} = loss;
 			const message = `${formatWorkload(object)} is deleted${cause === null ? '' : ` because ${cause}`}; ${detail}.`;
@@ -219,7 +221,9 @@ export const predictConsequences = (
 	const podStorage = removals
 		.filter(({source}) => !rolledOutAddresses.has(getAddress(source)))
 		.flatMap(removal => describePodStorage(removal));
-	const ephemeralClaims = new Set(podStorage.filter(({isDeleted}) => isDeleted).map(({object}) => object));
+	const ephemeralClaims = new Set(
+		podStorage.filter(({isDeleted}) => isDeleted).map(({resource}) => formatResourceAddress(resource)),
+	);
 	const podClaims = [...Map.groupBy(rolledOut, getNamespace)].flatMap(([namespace, pods]) =>
 		listGarbage(pods, lookup({...claimType, namespace}) ?? [], lookup),
 	);

@@ -49,16 +49,15 @@ export type Consequence = {
 		| 'conversion';
 	/** `unknown` means that something could not be checked. */
 	readonly impact: 'data-loss' | 'outage' | 'note' | 'unknown';
-	/** The address of the affected resource. */
-	readonly object: string;
+	readonly resource: ObjectName;
 	readonly isDeleted: boolean;
 	/** The action deletes the resource itself, instead of a controller or a hook's delete policy. */
 	readonly isDirect: boolean;
 	readonly message: string;
 	/** The keys of a Secret or ConfigMap whose values are lost and in no release record. */
 	readonly keys?: readonly string[];
-	/** The custom resources that a changed CRD affects, by address. */
-	readonly affected?: ReadonlyArray<{readonly object: string; readonly fields: readonly string[]}>;
+	/** The custom resources that a changed CRD affects. */
+	readonly affected?: ReadonlyArray<{readonly resource: ObjectName; readonly fields: readonly string[]}>;
 	/** The resource to back up. Unredacted, so it must never be printed. */
 	readonly live?: ApiObject;
 };

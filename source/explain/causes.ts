@@ -1,3 +1,4 @@
+import {formatResourceAddress} from '../manifest/address.ts';
 import {causeCatalog} from './catalog/causes.ts';
 import {webhookCauses} from './catalog/causes/admission.ts';
 import type {CauseEntry} from './catalog/types.ts';
@@ -89,6 +90,9 @@ export function describeFinding(finding: ExplainFinding, redact: (text: string) 
 
 	// The redactor needs the whole message to recognize a secret by its key.
 	const error = extractInnermostError(redact(finding.clause));
-	const subject = finding.object === null ? 'Unrecognized error' : `Unrecognized error for ${finding.object}`;
+	const subject =
+		finding.object === null
+			? 'Unrecognized error'
+			: `Unrecognized error for ${formatResourceAddress(finding.object)}`;
 	return {...getErrorCause('not-recognized'), title: `${subject}: ${error}`};
 }

@@ -1,10 +1,10 @@
 import {getImmutableFields} from '../kubernetes/immutable-fields.ts';
-import {parseResourceAddress} from '../manifest/address.ts';
+import {formatResourceAddress, type ResourceAddress} from '../manifest/address.ts';
 import {findErrorCause, normalizeQuotes} from './causes.ts';
 import {extractFieldPath, extractNamespace, extractRelease, extractResourceNamespace} from './extract-names.ts';
 import {errorDepths} from './patterns/pattern.ts';
 import {scanKnownLiterals, signaturesByLiteralIndex} from './patterns/registry.ts';
-import {findResourceMentions, formatMentionAddress, mayBeSameResource, type ResourceMention} from './resource-names.ts';
+import {findResourceMentions, getMentionAddress, mayBeSameResource, type ResourceMention} from './resource-names.ts';
 import type {ErrorSignature, ExtractedNames, ReleaseHint, RuleId} from './types.ts';
 
 /**
@@ -12,8 +12,8 @@ import type {ErrorSignature, ExtractedNames, ReleaseHint, RuleId} from './types.
  * --force-conflicts.
  * Conflicts list their fields as `- .spec.selector` or `: .roleRef` (verified on Helm 4.3.1).
  */
-const findImmutableConflictField = (object: string | null, text: string): string | null => {
-	const {plain, deep} = getImmutableFields(parseResourceAddress(object ?? '').kind);
+const findImmutableConflictField = (object: ResourceAddress | null, text: string): string | null => {
+	const {plain, deep} = getImmutableFields(object?.kind ?? '');
 	const conflictingFields = Array.from(text.matchAll(/[\s:]\.(?<field>[\w.]+)/gu), ({groups}) => groups!['field']!);
 	return (
 		[...plain, ...deep].find(field =>
@@ -150,7 +150,7 @@ const buildLogErrors = (
 		scope: clause.from,
 		release: releaseHint.release,
 		namespace: releaseHint.namespace ?? (mention?.namespace === '' ? null : (mention?.namespace ?? null)),
-		object: mention === null ? null : formatMentionAddress(mention),
+		object: mention === null ? null : getMentionAddress(mention),
 		path: path(clause.text.slice(mention?.from ?? 0)) ?? path(clause.text),
 		manager: signature.row === 'ownership-refused' ? extractManagedByLabel(clause.text) : null,
 	};
@@ -205,7 +205,7 @@ const classifyClause = (
 	for (const candidate of candidates) {
 		const found = findNearestMention(mentions, candidate);
 		const mention = found === null ? null : completeMention(found, mentions, clause.text);
-		const object = mention === null ? null : formatMentionAddress(mention);
+		const object = mention === null ? null : formatResourceAddress(getMentionAddress(mention));
 		const isDistinctError =
 			objects.size === 0 ||
 			(candidate.fragment.depth > errorDepths.hook &&

@@ -1,4 +1,5 @@
-import {isAddressOf} from '../manifest/address.ts';
+import {isDeepStrictEqual} from 'node:util';
+import {formatResourceAddress, type ResourceAddress} from '../manifest/address.ts';
 import {chainComparisons} from '../shared/format.ts';
 import type {ErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
@@ -14,7 +15,7 @@ import {buildCandidateMessages, type LogMessage} from './unwrap.ts';
 type MessageInterpretation = {readonly message: LogMessage; readonly errors: readonly LogError[]};
 
 const listExtractedNames = ({release, namespace, object, path, manager}: LogError): readonly string[] =>
-	[release, namespace, object, path, manager].filter(name => name !== null);
+	[release, namespace, object && formatResourceAddress(object), path, manager].filter(name => name !== null);
 
 /** Ranks by how close the error is to the root cause, then by the number of extracted names, then by their length. */
 const scoreInterpretation = ({errors, message: {isLikely}}: MessageInterpretation): number =>
@@ -46,8 +47,8 @@ const extractedNameKeys = ['release', 'namespace', 'object', 'path', 'manager'] 
 >;
 
 /** Removes the random suffix that changes when a controller recreates a pod. */
-const stripPodSuffix = (object: string | null): string | null =>
-	isAddressOf('Pod', object) ? object!.replace(/-[0-9a-z]{4,5}$/u, '') : object;
+const stripPodSuffix = (object: ResourceAddress | null): ResourceAddress | null =>
+	object?.kind === 'Pod' ? {...object, name: object.name.replace(/-[0-9a-z]{4,5}$/u, '')} : object;
 
 /** Two findings are duplicates if they have the same rule and neither their causes nor their known names conflict. */
 const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
@@ -58,7 +59,7 @@ const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
 			a[name] === null ||
 			b[name] === null ||
 			a[name] === b[name] ||
-			(name === 'object' && stripPodSuffix(a.object) === stripPodSuffix(b.object)),
+			(name === 'object' && isDeepStrictEqual(stripPodSuffix(a.object), stripPodSuffix(b.object))),
 	);
 
 const combineFindings = (first: DraftFinding, second: DraftFinding): DraftFinding => {

@@ -1,4 +1,4 @@
-import {formatResourceAddress, isNamespaced} from '../manifest/address.ts';
+import {isNamespaced, type ResourceAddress} from '../manifest/address.ts';
 
 /**
  * A kind named in an error message. If the message gives only an unknown plural resource name, `kind` holds that name.
@@ -263,8 +263,8 @@ export const mayBeSameResource = (a: ResourceMention, b: ResourceMention): boole
 	(a.namespace === null || b.namespace === null || a.namespace === b.namespace);
 
 /** An unknown namespace is omitted, as it is for cluster-scoped resources. */
-export const formatMentionAddress = ({kind, group, namespace, name}: ResourceMention): string => {
+export const getMentionAddress = ({kind, group, namespace, name}: ResourceMention): ResourceAddress => {
 	const apiVersion = group === null || group === '' ? 'v1' : `${group}/v1`;
 	const hasNamespace = namespace !== '' && isNamespaced(apiVersion, kind, null);
-	return formatResourceAddress({apiVersion, kind, namespace: hasNamespace ? namespace : null, name});
+	return {group: group ?? '', kind, namespace: hasNamespace ? namespace : null, name};
 };

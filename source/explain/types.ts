@@ -1,3 +1,4 @@
+import type {ResourceAddress} from '../manifest/address.ts';
 /**
  * How certain a diagnosis is. A `cannot-tell` finding makes no recommendation and lists the missing evidence instead.
  */
@@ -72,8 +73,8 @@ export type RuleId = (typeof ruleIds)[number];
 export type ExtractedNames = {
 	readonly release: string | null;
 	readonly namespace: string | null;
-	/** `Deployment.apps/NAMESPACE/NAME`, without the parts that the message omits. */
-	readonly object: string | null;
+	/** The group is empty and the namespace null if the message omits them. */
+	readonly object: ResourceAddress | null;
 	/** A field path such as `spec.template.spec.containers[name=api].image`, or a values key such as `image.tag`. */
 	readonly path: string | null;
 	/** The conflicting field manager, or the value of the managed-by label. */

@@ -54,10 +54,13 @@ export const isNamespaced = (apiVersion: string, kind: string, served: readonly 
 	return found?.namespaced ?? !clusterScopedKinds.has(`${group}/${kind}`);
 };
 
+/** Identifies a resource whose API version is unknown. */
+export type ResourceAddress = Omit<ObjectName, 'apiVersion'> & {readonly group: string};
+
 /** Example: `StatefulSet.apps`, or `Pod` for the core group. */
-export function formatGroupKind({apiVersion, kind}: Pick<ObjectName, 'apiVersion' | 'kind'>): string {
-	const group = getApiGroup(apiVersion);
-	return group === '' ? kind : `${kind}.${group}`;
+export function formatGroupKind(type: KindVersion | Pick<ResourceAddress, 'group' | 'kind'>): string {
+	const group = 'apiVersion' in type ? getApiGroup(type.apiVersion) : type.group;
+	return group === '' ? type.kind : `${type.kind}.${group}`;
 }
 
 /**
@@ -65,21 +68,14 @@ export function formatGroupKind({apiVersion, kind}: Pick<ObjectName, 'apiVersion
  * The version is left out because Helm matches resources across revisions by group, kind, namespace and name
  * (`pkg/kube/resource.go`).
  */
-export const formatResourceAddress = ({namespace, name, ...type}: ObjectName): string =>
+export const formatResourceAddress = ({namespace, name, ...type}: ObjectName | ResourceAddress): string =>
 	[formatGroupKind(type), ...(namespace === null ? [] : [namespace]), name].join('/');
 
-export type ResourceAddress = Omit<ObjectName, 'apiVersion'> & {readonly group: string};
-
-/** The inverse of `formatResourceAddress`. The name is empty if the text has no slash. */
+/** Reads an address from a journal, a backup or the user. The name is empty if the text has no slash. */
 export function parseResourceAddress(address: string): ResourceAddress {
 	const [type = '', ...rest] = address.split('/');
 	const [kind = '', ...group] = type.split('.');
 	return {kind, group: group.join('.'), namespace: rest.at(-2) ?? null, name: rest.at(-1) ?? ''};
-}
-
-export function isAddressOf(coreKind: string, address: string | null): boolean {
-	const {group, kind} = parseResourceAddress(address ?? '');
-	return group === '' && kind === coreKind;
 }
 
 const listCrdVersions = (spec: Mapping): readonly string[] => {

@@ -25,5 +25,7 @@ it('names the running Jobs that are deleted with their CronJob', () => {
 	const consequences = predictConsequences([{before: cronJob, after: null}], ({kind}) =>
 		objects.filter(object => object.kind === kind),
 	);
-	expect(consequences).toMatchObject([{object: 'Job.batch/shop/running', isDeleted: true}]);
+	expect(consequences).toMatchObject([
+		{resource: {kind: 'Job', namespace: 'shop', name: 'running'}, isDeleted: true},
+	]);
 });

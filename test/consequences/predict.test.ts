@@ -38,7 +38,7 @@ const restart = (before: ApiObject): ResourceChange => ({before, after: before, 
 const predict = (changes: readonly ResourceChange[], objects: readonly ApiObject[] = []) =>
 	predictConsequences(changes, query => createLookup(objects)(query) ?? []);
 const listLost = (consequences: readonly Consequence[]) =>
-	consequences.filter(({impact}) => impact === 'data-loss').map(({object}) => object.split('/').at(-1));
+	consequences.filter(({impact}) => impact === 'data-loss').map(({resource}) => resource.name);
 const toManifest = (...objects: object[]) =>
 	resolveManifestObjects(
 		splitManifest(objects.map(object => `---\n${JSON.stringify(object)}\n`).join('')),

@@ -2,6 +2,7 @@ import {describe, expect, it} from 'vitest';
 import {createLookup} from '../../source/consequences/lookup.ts';
 import {predictConsequences} from '../../source/consequences/predict.ts';
 import type {ResourceChange} from '../../source/consequences/types.ts';
+import {formatResourceAddress} from '../../source/manifest/address.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
 
 const account = {apiVersion: 'v1', kind: 'ServiceAccount', metadata: {name: 'app', namespace: 'shop', uid: 'app'}};
@@ -50,10 +51,16 @@ describe('ServiceAccounts', () => {
 		expect(
 			predict([change(account)], [token('app'), token('other')]).filter(({isDirect}) => !isDirect),
 		).toContainEqual(
-			expect.objectContaining({object: 'Secret/shop/app-token', isDeleted: true, live: token('app')}),
+			expect.objectContaining({
+				resource: {apiVersion: 'v1', kind: 'Secret', namespace: 'shop', name: 'app-token'},
+				isDeleted: true,
+				live: token('app'),
+			}),
 		);
 		expect(
-			predict([change(account)], [token('app', 'earlier'), token('other')]).map(({object}) => object),
+			predict([change(account)], [token('app', 'earlier'), token('other')]).map(({resource}) =>
+				formatResourceAddress(resource),
+			),
 		).not.toContainEqual(expect.stringMatching(/^Secret/v));
 	});
 

@@ -1,9 +1,13 @@
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
+import {formatResourceAddress} from '../../source/manifest/address.ts';
 import {readLogFixture} from './messages.ts';
 
+const explain = (log: string) =>
+	explainLog(log).map(finding => ({...finding, object: finding.object && formatResourceAddress(finding.object)}));
+
 const summarizeFindings = (log: string) =>
-	explainLog(log).map(({row, confidence, release, namespace, object, path, manager, line}) => ({
+	explain(log).map(({row, confidence, release, namespace, object, path, manager, line}) => ({
 		row,
 		confidence,
 		release,
@@ -213,31 +217,31 @@ describe('repeated errors', () => {
 			`upgrade.go:466: [debug] warning: Upgrade "a" failed: another operation (install/upgrade/rollback) is in progress\n${lock}\nhelm.go:88: [debug] another operation (install/upgrade/rollback) is in progress`,
 		],
 	])('reports an error repeated %s once, at its first line', (_, log) => {
-		expect(explainLog(`begin\n${log}`)).toMatchObject([{row: 'stale-upgrade-lock', line: 2}]);
+		expect(explain(`begin\n${log}`)).toMatchObject([{row: 'stale-upgrade-lock', line: 2}]);
 	});
 
 	it('merges details from all occurrences', () => {
 		expect(
-			explainLog(
+			explain(
 				`${selector}\nUpgrade "a" failed: cannot patch "a" with kind Deployment: Deployment.apps "a" is invalid: spec.selector: Invalid value: 1: field is immutable`,
 			),
 		).toMatchObject([{release: 'a', object: 'Deployment.apps/a', line: 1}]);
 	});
 
 	it('reports each resource separately', () => {
-		expect(explainLog(`${selector}\n${selector.replaceAll('"a"', '"b"')}`).map(({object}) => object)).toEqual([
+		expect(explain(`${selector}\n${selector.replaceAll('"a"', '"b"')}`).map(({object}) => object)).toEqual([
 			'Deployment.apps/a',
 			'Deployment.apps/b',
 		]);
 		expect(
-			explainLog(`${selector} && ${selector.slice(23).replaceAll('"a"', '"b"')}`).map(({object}) => object),
+			explain(`${selector} && ${selector.slice(23).replaceAll('"a"', '"b"')}`).map(({object}) => object),
 		).toEqual(['Deployment.apps/a', 'Deployment.apps/b']);
 	});
 
 	it('reports each field manager separately', () => {
 		const log =
 			'Upgrade "a" failed: conflict occurred while applying object b/a apps/v1, Kind=Deployment: Apply failed with 2 conflicts: conflicts with "kube-controller-manager" with subresource "scale" using apps/v1:\n- .spec.replicas\nconflicts with "kubectl-set" using apps/v1:\n- .spec.template.spec.containers[name="web"].image';
-		expect(explainLog(log)).toMatchObject([
+		expect(explain(log)).toMatchObject([
 			{manager: 'kube-controller-manager', path: 'spec.replicas', object: 'Deployment.apps/b/a'},
 			{
 				manager: 'kubectl-set',
@@ -251,7 +255,7 @@ describe('repeated errors', () => {
 describe('causes and consequences', () => {
 	it('lists causes first and otherwise keeps the log order', () => {
 		expect(
-			explainLog(`Error: UPGRADE FAILED: timed out waiting for the condition\n${lock}\n${selector}`).map(
+			explain(`Error: UPGRADE FAILED: timed out waiting for the condition\n${lock}\n${selector}`).map(
 				({row}) => row,
 			),
 		).toEqual(['stale-upgrade-lock', 'immutable-field', 'wait-timed-out']);
@@ -259,7 +263,7 @@ describe('causes and consequences', () => {
 
 	it('reports a chain of wrapped errors as one finding', () => {
 		expect(
-			explainLog(
+			explain(
 				'Error: UPGRADE FAILED: release a failed, and has been rolled back due to atomic being set: pre-upgrade hooks failed: timed out waiting for the condition',
 			),
 		).toMatchObject([{row: 'hook-failed', release: 'a'}]);
@@ -267,7 +271,7 @@ describe('causes and consequences', () => {
 
 	it('lists the failed operation as an alternative rule', () => {
 		expect(
-			explainLog(
+			explain(
 				'Error: uninstallation completed with 1 error(s): admission webhook "guard.example.test" denied the request: no',
 			),
 		).toMatchObject([{row: 'cluster-blocks', alternatives: ['uninstall-stuck']}]);
@@ -278,25 +282,23 @@ describe('readiness messages that successful runs also print', () => {
 	const waiting = 'ready.go:303: [debug] Deployment is not ready: shop/cart. 0 out of 1 expected pods are ready';
 
 	it('reports a likely timeout when the log has nothing else', () => {
-		expect(explainLog(waiting)).toMatchObject([
+		expect(explain(waiting)).toMatchObject([
 			{row: 'wait-timed-out', confidence: 'likely', object: 'Deployment.apps/shop/cart'},
 		]);
 	});
 
 	it('ignores them when the run succeeded', () => {
-		expect(explainLog(`${waiting}\nRelease "cart" has been upgraded. Happy Helming!`)).toEqual([]);
-		expect(explainLog(`NAME: other\nSTATUS: deployed\n${waiting}`)).toHaveLength(1);
+		expect(explain(`${waiting}\nRelease "cart" has been upgraded. Happy Helming!`)).toEqual([]);
+		expect(explain(`NAME: other\nSTATUS: deployed\n${waiting}`)).toHaveLength(1);
 	});
 
 	it('uses them only to name the resource of a timeout when the log has an error', () => {
-		expect(explainLog(`${waiting}\n${lock}`).map(({row}) => row)).toEqual(['stale-upgrade-lock']);
-		expect(explainLog(`${waiting}\n${waiting}\nError: UPGRADE FAILED: context deadline exceeded`)).toMatchObject([
+		expect(explain(`${waiting}\n${lock}`).map(({row}) => row)).toEqual(['stale-upgrade-lock']);
+		expect(explain(`${waiting}\n${waiting}\nError: UPGRADE FAILED: context deadline exceeded`)).toMatchObject([
 			{row: 'wait-timed-out', confidence: 'certain', object: 'Deployment.apps/shop/cart', line: 3},
 		]);
 		expect(
-			explainLog(
-				`${waiting}\n${waiting.replace('cart', 'till')}\nError: UPGRADE FAILED: context deadline exceeded`,
-			),
+			explain(`${waiting}\n${waiting.replace('cart', 'till')}\nError: UPGRADE FAILED: context deadline exceeded`),
 		).toMatchObject([{row: 'wait-timed-out', object: null}]);
 	});
 });
@@ -318,12 +320,12 @@ describe('release detection', () => {
 		['Release "api" does not exist. Installing it now.', 'api', null],
 		['Upgrading release=api, chart=charts/api, namespace=shop', 'api', 'shop'],
 	])('reads the release and namespace from: %s', (command, release, namespace) => {
-		expect(explainLog(`${command}\n${lock}`)).toMatchObject([{release, namespace}]);
+		expect(explain(`${command}\n${lock}`)).toMatchObject([{release, namespace}]);
 	});
 
 	it('uses the most recent Helm command before the error', () => {
 		expect(
-			explainLog(`helm upgrade one ./a\n${lock}\nhelm upgrade two ./b\n${lock}\nhelm upgrade three ./c`).map(
+			explain(`helm upgrade one ./a\n${lock}\nhelm upgrade two ./b\n${lock}\nhelm upgrade three ./c`).map(
 				({release, line}) => [release, line],
 			),
 		).toEqual([
@@ -334,14 +336,14 @@ describe('release detection', () => {
 
 	it('prefers the release named in the error', () => {
 		expect(
-			explainLog('helm upgrade one ./a -n first\nError: UPGRADE FAILED: "two" has no deployed releases'),
+			explain('helm upgrade one ./a -n first\nError: UPGRADE FAILED: "two" has no deployed releases'),
 		).toMatchObject([{release: 'two', namespace: null}]);
 	});
 
 	it('does not mistake the Terraform resource name for the release', () => {
 		const box =
 			'│ Error: cannot re-use a name that is still in use\n│ \n│   with helm_release.web,\n│   on main.tf line 1, in resource "helm_release" "web":';
-		expect(explainLog(box)).toMatchObject([{release: null}]);
-		expect(explainLog(`helm_release.web: Creating... [id=front]\n${box}`)).toMatchObject([{release: 'front'}]);
+		expect(explain(box)).toMatchObject([{release: null}]);
+		expect(explain(`helm_release.web: Creating... [id=front]\n${box}`)).toMatchObject([{release: 'front'}]);
 	});
 });

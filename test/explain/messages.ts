@@ -1,6 +1,7 @@
 import {readFileSync} from 'node:fs';
 import path from 'node:path';
 import type {ExplainFinding, ExtractedNames} from '../../source/explain/types.ts';
+import {parseResourceAddress} from '../../source/manifest/address.ts';
 
 /** An error message with its expected rule and names. `form` identifies the program that prints it. */
 export type Message = ExtractedNames &
@@ -8,7 +9,10 @@ export type Message = ExtractedNames &
 
 const folder = path.join(import.meta.dirname, '../../fixtures/errors');
 
-const read = (name: string): unknown => JSON.parse(readFileSync(path.join(folder, name), 'utf8'));
+const read = (name: string): unknown =>
+	JSON.parse(readFileSync(path.join(folder, name), 'utf8'), (key, value: unknown) =>
+		key === 'object' && typeof value === 'string' ? parseResourceAddress(value) : value,
+	);
 
 export const messages = read('messages.json') as readonly Message[];
 

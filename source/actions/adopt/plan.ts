@@ -3,6 +3,7 @@ import {readManagedFields} from '../../drift/managed-fields/parse.ts';
 import type {ObjectPatch} from '../../kubernetes/object-patch.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy} from '../../manifest/objects.ts';
+import {formatReleaseAddress} from '../../release/address.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {createFieldChange} from '../../shared/diff/change.ts';
@@ -181,7 +182,7 @@ const describeOwnership = ({owner, marked: annotatedRelease, listedBy, listedHer
 		}
 
 		case 'nobody': {
-			return `${listedBy.length === 0 ? 'it has no owner' : `release ${listedBy.join(' and ')} lists it`}${listed}`;
+			return `${listedBy.length === 0 ? 'it has no owner' : `release ${listedBy.map(release => formatReleaseAddress(release)).join(' and ')} lists it`}${listed}`;
 		}
 
 		case 'absent': {

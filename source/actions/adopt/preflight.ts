@@ -2,7 +2,6 @@ import {managedByLabel, readHelmOwnership} from '../../drift/desired.ts';
 import {buildActionCommand, quoteCommand, validateTriageCommandTarget} from '../../helm/command.ts';
 import {getLabels, getAnnotations} from '../../kubernetes/fields.ts';
 import {dataLossKinds, hasLiveKeepPolicy} from '../../manifest/objects.ts';
-import {parseReleaseAddress} from '../../release/address.ts';
 import {parseRecordName} from '../../release/record/storage-object.ts';
 import {compact} from '../../shared/compact.ts';
 import {joinWithAnd} from '../../shared/format.ts';
@@ -61,7 +60,7 @@ export const findConflictingRelease = ({
 	}
 
 	const [first] = listedBy;
-	return first === undefined ? null : {...parseReleaseAddress(first), lists: true};
+	return first === undefined ? null : {...first, lists: true};
 };
 
 const block = (code: BlockerCode, message: string): readonly Blocker[] => [{code, message}];

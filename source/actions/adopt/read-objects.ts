@@ -355,7 +355,7 @@ export const readAdoptionResources = async (
 				marked: annotatedRelease,
 				listedBy: inventories.releases
 					.filter(({addresses, status}) => status !== 'uninstalled' && addresses.has(address))
-					.map(({namespace, name}) => `${namespace}/${name}`),
+					.map(({namespace, name}) => ({namespace, name})),
 				listedHere: matches,
 			};
 		}),

@@ -1,6 +1,6 @@
 import {explainLogFile} from '../../explain/collect.ts';
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
-import {listKnownKinds} from '../../manifest/address.ts';
+import {formatResourceAddress, listKnownKinds} from '../../manifest/address.ts';
 import {isHook, readManifestDocuments, resolveManifestObjects} from '../../manifest/objects.ts';
 import {maxInputBytes} from '../../release/input/parse-input.ts';
 import {hasGzipMagic} from '../../release/record/gzip.ts';
@@ -137,7 +137,11 @@ async function* readResourcesFromLog(
 	}
 
 	return ok({
-		wanted: ownershipErrors.map(({object}) => ({text: object!, name: null, isOptional: false})),
+		wanted: ownershipErrors.map(({object}) => ({
+			text: formatResourceAddress(object!),
+			name: null,
+			isOptional: false,
+		})),
 		remarks: [
 			'Helm reports only the first ownership conflict, so there may be more. ' +
 				'Pass `helm template` output to --manifest to find them all.',

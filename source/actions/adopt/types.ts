@@ -1,4 +1,5 @@
 import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import type {ReleaseAddress} from '../../release/address.ts';
 import type {JsonValue} from '../../shared/json.ts';
 import type {ObjectOwner} from '../../triage/owners.ts';
 import type {HelmContext} from '../plan/context.ts';
@@ -43,7 +44,7 @@ export type AdoptTarget = {
 	 * Other releases (`NAMESPACE/NAME`) whose latest or deployed revision lists the resource, regardless of ownership
 	 * metadata.
 	 */
-	readonly listedBy: readonly string[];
+	readonly listedBy: readonly ReleaseAddress[];
 	/** Which of this release's latest and deployed revisions list the resource. */
 	readonly listedHere: readonly number[];
 };

@@ -2,6 +2,7 @@
 import {toStoredResource} from '../../consequences/changes.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import {getName} from '../../kubernetes/fields.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -33,10 +34,10 @@ const checkAbsentData: ApplyCheck = (facts, {dropped}) => {
 	const absent = dropped.filter(({address}) => isAbsent(facts.live.get(address)));
 	return predictConsequences(absent.map(object => ({before: toStoredResource(object), after: null})))
 		.filter(({isDirect, kind}) => isDirect && kind !== 'values')
-		.map(({object}) => ({
+		.map(({resource}) => ({
 			code: 'deletes-data-absent',
 			message: `This resource does not exist now, but Helm will delete it if it is recreated before the ${getOperation(facts)}.`,
-			object,
+			object: formatResourceAddress(resource),
 		}));
 };
 

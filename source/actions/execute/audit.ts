@@ -2,6 +2,7 @@ import type {Intent, JournalEntry} from '../../audit/journal-format.ts';
 import {formatActionScope} from '../../audit/scope.ts';
 import type {BackupFile} from '../../audit/types.ts';
 import type {StoredRecord} from '../../kubernetes/object-metadata.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {History} from '../../release/history/types.ts';
 import {backupPlanFileName, getBackupFileName, getResourceBackupPath} from '../../session/backups.ts';
 import {getCachedUsername, loadUsername} from '../../session/identity.ts';
@@ -81,13 +82,15 @@ export const listPlannedLosses = ({
 	hooks,
 }: Pick<Plan, 'objects' | 'consequences' | 'hooks'> & Partial<Pick<Plan, 'steps'>>): readonly string[] => {
 	const deleted = [
-		...consequences.flatMap(({object, isDeleted}) => (isDeleted ? [object] : [])),
+		...consequences.flatMap(({resource, isDeleted}) => (isDeleted ? [formatResourceAddress(resource)] : [])),
 		...objects.flatMap(({address, change}) => (change === 'delete' ? [address] : [])),
 		...listDeletedByWrites(steps),
 	];
 	return [
 		...new Set(deleted.map(address => `Deletes ${address}`)),
-		...consequences.flatMap(({object, keys = []}) => keys.map(key => `Loses key ${key} of ${object}`)),
+		...consequences.flatMap(({resource, keys = []}) =>
+			keys.map(key => `Loses key ${key} of ${formatResourceAddress(resource)}`),
+		),
 		...objects
 			.filter(({kind}) => kind === 'Secret')
 			.flatMap(({address, fields}) =>

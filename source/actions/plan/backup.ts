@@ -1,6 +1,7 @@
 /** Which live resources an action backs up, and what its result may promise about them. */
 import {isConfig} from '../../consequences/config-data.ts';
 import {getUid} from '../../kubernetes/fields.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import {isMapping, type Mapping} from '../../shared/json.ts';
 import {quoteTriageCommand} from './commands.ts';
 import type {Plan} from './types.ts';
@@ -11,8 +12,8 @@ type PlannedChanges = Pick<Plan, 'objects' | 'consequences'>;
 export const listResourceBackups = ({objects, consequences = []}: PlannedChanges): ReadonlyMap<string, Mapping> =>
 	new Map([
 		// Without a UID, it is a stand-in for a resource that could not be read.
-		...consequences.flatMap(({object, live}) =>
-			getUid(live) === null ? [] : [[object, live as Mapping] as const],
+		...consequences.flatMap(({resource, live}) =>
+			getUid(live) === null ? [] : [[formatResourceAddress(resource), live as Mapping] as const],
 		),
 		...objects.flatMap(({address, change, live}) =>
 			isMapping(live) &&
@@ -29,7 +30,9 @@ export const listConfigBackups = (plan: PlannedChanges): readonly string[] =>
 /** Says how to get back the values that only the backup has now. */
 export function describeLostValues(plan: Plan, backupId: string | null): readonly string[] {
 	const {consequences = []} = plan;
-	const flags = consequences.flatMap(({object, keys}) => (keys === undefined ? [] : [`--object=${object}`]));
+	const flags = consequences.flatMap(({resource, keys}) =>
+		keys === undefined ? [] : [`--object=${formatResourceAddress(resource)}`],
+	);
 	return flags.length === 0 || backupId === null
 		? []
 		: [

@@ -1,4 +1,6 @@
 import type {Consequence} from '../../consequences/types.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Blocker, BlockerCode} from './blocker.ts';
 
 const blockerCodesByKind: Partial<Record<Consequence['kind'], BlockerCode>> = {
@@ -20,13 +22,17 @@ export const isBlocking = ({kind, impact}: Consequence): boolean =>
 /** `adaptDirect` adds what the action knows about a resource that it deletes itself, such as how to keep it. */
 export const toConsequenceBlockers = (
 	consequences: readonly Consequence[],
-	adaptDirect: (blocker: Blocker) => Blocker = blocker => blocker,
+	adaptDirect: (blocker: Blocker, resource: ObjectName) => Blocker = blocker => blocker,
 ): readonly Blocker[] =>
 	consequences
 		.filter(consequence => isBlocking(consequence))
-		.map(({kind, message, object, isDirect}) => {
-			const blocker = {code: blockerCodesByKind[kind] ?? 'loses-claim', message, object};
-			return isDirect && kind !== 'values' ? adaptDirect(blocker) : blocker;
+		.map(({kind, message, resource, isDirect}) => {
+			const blocker = {
+				code: blockerCodesByKind[kind] ?? 'loses-claim',
+				message,
+				object: formatResourceAddress(resource),
+			};
+			return isDirect && kind !== 'values' ? adaptDirect(blocker, resource) : blocker;
 		});
 
 const listMessages = (consequences: readonly Consequence[]): readonly string[] => [
@@ -46,7 +52,10 @@ export const toConsequenceNotes = (consequences: readonly Consequence[]): readon
 export const listLostData = (consequences: readonly Consequence[] = []): readonly string[] =>
 	consequences
 		.filter(({impact, affected}) => impact === 'data-loss' && affected === undefined)
-		.flatMap(({object, keys}) => keys?.map(key => `The value of ${key} in ${object}`) ?? object)
+		.flatMap(({resource, keys}) => {
+			const address = formatResourceAddress(resource);
+			return keys?.map(key => `The value of ${key} in ${address}`) ?? address;
+		})
 		.toSorted();
 
 /** The fields of existing objects that a changed CRD is known to affect. The digest covers them too. */
@@ -54,6 +63,8 @@ export const listAffectedFields = (consequences: readonly Consequence[] = []): r
 	consequences
 		.filter(({impact}) => impact !== 'unknown')
 		.flatMap(({kind, affected = []}) =>
-			affected.flatMap(({object, fields}) => fields.map(field => `${field} in ${object} (${kind})`)),
+			affected.flatMap(({resource, fields}) =>
+				fields.map(field => `${field} in ${formatResourceAddress(resource)} (${kind})`),
+			),
 		)
 		.toSorted();

@@ -10,6 +10,7 @@ import {
 	type OverviewRow,
 } from '../../diff/condense.ts';
 import {listWorkloadImages} from '../../kubernetes/workloads.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import type {Redactor} from '../../redact/types.ts';
 import {compact} from '../../shared/compact.ts';
 import type {FieldChange} from '../../shared/diff/change.ts';
@@ -94,7 +95,7 @@ const describeRollouts = (rollouts: readonly PlannedRollout[]): readonly string[
 function listDeletions({objects, steps, consequences = []}: Plan): readonly string[] {
 	const recreated = new Set(objects.filter(({change}) => change === 'recreate').map(({address}) => address));
 	const addresses = new Set([
-		...consequences.filter(({isDeleted}) => isDeleted).map(({object}) => object),
+		...consequences.filter(({isDeleted}) => isDeleted).map(({resource}) => formatResourceAddress(resource)),
 		...objects.filter(({change}) => change === 'delete').map(({address}) => address),
 		...recreated,
 		...steps.flatMap(({patch}) => (patch?.operation === 'delete' ? [patch.object] : [])),

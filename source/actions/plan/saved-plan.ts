@@ -1,7 +1,8 @@
 import type {AuditEntry} from '../../audit/entries.ts';
 import {isConfig} from '../../consequences/config-data.ts';
 import {recordKindsByDriver} from '../../kubernetes/object-metadata.ts';
-import {isAddressOf, parseResourceAddress} from '../../manifest/address.ts';
+import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {formatGroupKind} from '../../manifest/address.ts';
 import type {Recommendation} from '../../release/history/rollback-target.ts';
 import type {LockVerdict} from '../../release/history/types.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
@@ -51,9 +52,9 @@ export const serializeBackupPlan = (plan: Plan, resources: ReadonlyMap<string, J
 			),
 		],
 		configs: [...resources].flatMap(([address, live]) => (isMapping(live) && isConfig(live) ? [address] : [])),
-		namespaces: [...resources.keys()]
-			.filter(address => isAddressOf('Namespace', address))
-			.map(address => parseResourceAddress(address).name),
+		namespaces: Array.from(resources.values(), live => getLiveObjectName(live))
+			.filter(resource => formatGroupKind(resource) === 'Namespace')
+			.map(({name}) => name),
 	};
 	return `${JSON.stringify({format: backupFormat, ...saved}, null, '\t')}\n`;
 };

@@ -1,4 +1,3 @@
-import {parseResourceAddress} from '../../manifest/address.ts';
 import {joinWithAnd} from '../../shared/format.ts';
 import {quoteTriageCommand} from '../plan/commands.ts';
 import {toConsequenceBlockers} from '../plan/consequences.ts';
@@ -23,9 +22,8 @@ const describeReleasesIn = ({releasesIn, cluster}: UninstallFacts, namespace: st
 };
 
 export const checkUninstallDataLoss = (facts: UninstallFacts, objects: readonly PlannedObject[]): readonly Blocker[] =>
-	toConsequenceBlockers(predictUninstallConsequences(facts, objects), ({code, message, object = null}) => {
-		const releases =
-			code === 'loses-namespace' ? describeReleasesIn(facts, parseResourceAddress(object!).name) : '';
+	toConsequenceBlockers(predictUninstallConsequences(facts, objects), ({code, message, object = null}, {name}) => {
+		const releases = code === 'loses-namespace' ? describeReleasesIn(facts, name) : '';
 		return {code, message: `${message}${releases} ${suggestKeepPolicy(facts)}`, object};
 	});
 

@@ -1,6 +1,5 @@
 /** The rows that say what a plan runs. */
 import {limitLines} from '../../diff/condense.ts';
-import {parseResourceAddress} from '../../manifest/address.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {compact} from '../../shared/compact.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
@@ -48,7 +47,7 @@ export const listAllSteps = (plan: FormattedPlan): readonly PlanRow[] =>
 	]);
 
 function describeBackup(plan: Plan): string | null {
-	const kinds = Map.groupBy(listResourceBackups(plan).keys(), address => parseResourceAddress(address).kind);
+	const kinds = Map.groupBy(listResourceBackups(plan).values(), live => live['kind']);
 	const count = (kind: string): number => kinds.get(kind)?.length ?? 0;
 	const others = listResourceBackups(plan).size - count('Secret') - count('ConfigMap');
 	const items = compact([

@@ -17,6 +17,7 @@ import {
 	type PolicySetting,
 	type PolicySettingName,
 } from '../../config/policy.ts';
+import type {Consequence} from '../../consequences/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {PlannedPatch} from '../../release/storage/types.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
@@ -27,6 +28,15 @@ import {serializeFieldManager} from '../output/field-manager.ts';
 import {serializeHistory} from '../output/history.ts';
 import {serializeReleaseReference} from '../output/json.ts';
 import {toSafeJson, type Output, type SafeJson, type RenderContext} from '../output/output.ts';
+
+function serializeConsequence(consequence: Consequence, output: RenderContext['output']): SafeJson {
+	const {resource, affected, live: _unredacted, ...rest} = consequence;
+	const objects = affected?.map(item => ({object: formatResourceAddress(item.resource), fields: item.fields}));
+	return toSafeJson(
+		{...rest, object: formatResourceAddress(resource), ...(objects && {affected: objects})},
+		output.text,
+	);
+}
 
 /** `acknowledge` is null if the blocker cannot be overridden. */
 const serializeBlocker = (blocker: PlanBlocker, output: Output): SafeJson => ({
@@ -158,10 +168,7 @@ const serializePlan = (plan: Plan, context: RenderContext): SafeJson => {
 			),
 			hookChanges: toSafeJson(plan.hookChanges?.map(value => toValueJson(value)) ?? [], output.text),
 		}),
-		consequences: toSafeJson(
-			(plan.consequences ?? []).map(({live: _unredacted, ...consequence}) => consequence),
-			output.text,
-		),
+		consequences: (plan.consequences ?? []).map(consequence => serializeConsequence(consequence, output)),
 		warnings: (plan.warnings ?? []).map(output.text),
 		rollouts: (plan.rollouts ?? []).map(({workload, pods, keptPods = 0, strategy}) => ({
 			address: output.text(formatResourceAddress(workload)),

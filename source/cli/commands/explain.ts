@@ -5,6 +5,7 @@ import {extractRejectionReason, findFailureOutcome} from '../../explain/error-te
 import type {ExplainedLog} from '../../explain/explain-log.ts';
 import type {ExplainFinding} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import {formatCount} from '../../shared/format.ts';
 import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {indentLines, wrapText} from '../../shared/text-layout.ts';
@@ -27,7 +28,7 @@ const serializeLogFinding = (finding: ExplainFinding, output: Output): SafeJson 
 	alternatives: finding.alternatives.map(output.name),
 	release: output.name(finding.release),
 	namespace: output.name(finding.namespace),
-	object: output.text(finding.object),
+	object: output.text(finding.object && formatResourceAddress(finding.object)),
 	path: output.text(finding.path),
 	manager: output.text(finding.manager),
 	text: output.text(finding.text),
@@ -130,7 +131,7 @@ function formatAffected(group: readonly ExplainFinding[], output: Output): Lines
 		release && safeText`release ${output.name(release)}`,
 		namespace && safeText`namespace ${output.name(namespace)}`,
 		...group.flatMap(({object, path, manager}) => [
-			object && safeText`resource ${output.text(object)}`,
+			object && safeText`resource ${output.text(formatResourceAddress(object))}`,
 			path && safeText`field ${output.text(path)}`,
 			manager && safeText`managed by ${output.text(manager)}`,
 		]),
@@ -147,7 +148,7 @@ const listNextCommands = (
 	cause: ErrorCause | null,
 ): ReadonlyArray<readonly string[]> => {
 	const {release, namespace, row: id, text} = group[0]!;
-	const objects = group.flatMap(({object}) => object ?? []);
+	const objects = group.flatMap(({object}) => (object === null ? [] : formatResourceAddress(object)));
 	const target = release === null || namespace === null ? release : `${namespace}/${release}`;
 	return [
 		target !== null && objects.length > 0 && id === 'ownership-refused' && cause === null

@@ -1,7 +1,7 @@
 /** Checks the existing objects of a CRD against one of its new versions. */
 import {getUid, textAt} from '../../kubernetes/fields.ts';
+import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
-import {getAddress} from '../lookup.ts';
 import type {RelatedLookup, ResourceChange} from '../types.ts';
 import {findNewDefaults, mayFollowDefault} from './defaults.ts';
 import {findPrunedFields} from './pruning.ts';
@@ -21,7 +21,7 @@ export type FieldEffect =
 export type FieldFinding = {
 	readonly effect: FieldEffect;
 	/** The address of the custom resource. */
-	readonly object: string;
+	readonly resource: ObjectName;
 	/** The path, followed by the rule if it concerns validation. Example: `spec.size: maximum`. */
 	readonly field: string;
 	/** The name of the new version that has this effect. */
@@ -87,7 +87,7 @@ export const checkObjects = ({target, sources}: VersionCheck, context: ObjectCon
 	sources.flatMap((source, index) =>
 		(listExistingObjects(source, context) ?? []).flatMap(object =>
 			[...checkPruning(object, source, target), ...(index === 0 ? checkValues(object, source, target) : [])].map(
-				finding => ({...finding, object: getAddress(object.live), version: target.name}),
+				finding => ({...finding, resource: getLiveObjectName(object.live), version: target.name}),
 			),
 		),
 	);

@@ -1,6 +1,6 @@
 /** Predicts what a change to a CRD does to its existing objects and their clients. */
 import {getUid, textAt} from '../../kubernetes/fields.ts';
-import {parseResourceAddress} from '../../manifest/address.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import {compact} from '../../shared/compact.ts';
 import {compareText, formatCount, joinWithAnd} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
@@ -69,11 +69,11 @@ function describeFindings(crd: ApiObject, kind: string, findings: readonly Field
 	return Array.from(
 		Map.groupBy(findings, ({effect}) => effect),
 		([effect, group]) => {
-			const affected = [...Map.groupBy(group, ({object}) => object)]
-				.map(([object, own]) => ({object, fields: listUnique(own.map(({field}) => field))}))
-				.toSorted((a, b) => compareText(a.object, b.object));
-			const labels = affected.map(({object, fields}) => {
-				const {namespace, name} = parseResourceAddress(object);
+			const affected = [...Map.groupBy(group, ({resource}) => formatResourceAddress(resource))]
+				.toSorted(([a], [b]) => compareText(a, b))
+				.map(([, own]) => ({resource: own[0]!.resource, fields: listUnique(own.map(({field}) => field))}));
+			const labels = affected.map(({resource, fields}) => {
+				const {namespace, name} = resource;
 				return `${namespace === null ? '' : `${namespace}/`}${name} (${joinWithAnd(fields, maxListed)})`;
 			});
 			const versions = group.map(({version}) => version);

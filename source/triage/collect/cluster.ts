@@ -5,12 +5,14 @@ import {getLabels} from '../../kubernetes/fields.ts';
 import {getApiGroup, type KindVersion} from '../../kubernetes/resource-name.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster, Discovery, ListQuery, Permission, PermissionQuery, ServedKind} from '../../kubernetes/types.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy, listManifestKinds} from '../../manifest/objects.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {History} from '../../release/history/types.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
 import {readLatestManifestResources} from '../../session/served-apis.ts';
 import type {CachedSession} from '../../session/types.ts';
+import {uniqueBy} from '../../shared/compact.ts';
 import {mapConcurrently} from '../../shared/concurrency.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
@@ -294,9 +296,10 @@ export const readRelatedClusterFacts = async (
 		};
 	}
 
-	const addressesFromLog = [
-		...new Set((log?.findings ?? []).map(({object}) => object).filter(object => object !== null)),
-	];
+	const addressesFromLog = uniqueBy(
+		(log?.findings ?? []).flatMap(({object}) => object ?? []),
+		formatResourceAddress,
+	);
 	const apisPromise = session.apis(history, signal);
 	const release = {name: history.release.name, namespace: history.release.namespace ?? session.location.namespace};
 	const [ownership, apis, permissions, clusterContext, controllers] = await Promise.all([

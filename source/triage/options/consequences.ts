@@ -3,7 +3,7 @@ import {createLookup, getAddress} from '../../consequences/lookup.ts';
 import {predictConsequences} from '../../consequences/predict.ts';
 import type {Consequence, ResourceChange} from '../../consequences/types.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import {isAddressOf} from '../../manifest/address.ts';
+import {formatGroupKind} from '../../manifest/address.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import {isApiObject, type ApiObject} from '../../shared/json.ts';
@@ -75,8 +75,8 @@ function listChanges(facts: Facts, option: Option, known: readonly ApiObject[]):
 }
 
 /** A value that only a ConfigMap has is nearly always a manual edit, and the backup keeps it. */
-export const isSeriousLoss = ({impact, object}: Consequence): boolean =>
-	impact === 'data-loss' && !isAddressOf('ConfigMap', object);
+export const isSeriousLoss = ({impact, resource}: Consequence): boolean =>
+	impact === 'data-loss' && formatGroupKind(resource) !== 'ConfigMap';
 
 /** Asks the model that plans use for the data loss and outages that an option causes, worst first. */
 export function predictDamage(facts: Facts, option: Option): readonly Consequence[] {

@@ -7,7 +7,8 @@ import {
 	validateTriageCommandTarget,
 	type FixCode,
 } from '../../helm/command.ts';
-import {parseResourceAddress} from '../../manifest/address.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
+import {formatResourceAddress, type ResourceAddress} from '../../manifest/address.ts';
 import {dataLossKinds} from '../../manifest/objects.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
 import {
@@ -340,7 +341,7 @@ export const buildRepairOption = (
 });
 
 type AdoptOptionInput = {
-	readonly objects: readonly string[];
+	readonly objects: ReadonlyArray<ObjectName | ResourceAddress>;
 	readonly title: string;
 	readonly effect: string;
 	readonly risk?: Risk;
@@ -348,8 +349,7 @@ type AdoptOptionInput = {
 };
 
 /** The adopt action requires a keep policy for the kinds that hold data. */
-const holdsData = (addresses: readonly string[]): boolean =>
-	addresses.some(address => dataLossKinds.has(parseResourceAddress(address).kind));
+const holdsData = (objects: AdoptOptionInput['objects']): boolean => objects.some(({kind}) => dataLossKinds.has(kind));
 
 /**
  * Offers to adopt live resources by address. The plan shows each owner and blocks resources that are owned elsewhere.
@@ -363,7 +363,11 @@ export const buildAdoptOption = (
 	title,
 	risk,
 	...(needs === null
-		? buildTriageCommand(facts, {action: 'adopt', objects, keep: holdsData(objects)})
+		? buildTriageCommand(facts, {
+				action: 'adopt',
+				objects: objects.map(object => formatResourceAddress(object)),
+				keep: holdsData(objects),
+			})
 		: {command: null, needs: [needs]}),
 	effect,
 	undo: 'The undo action removes the ownership metadata, unless the release has changed since. Later changes by Helm are not reverted.',

@@ -6,7 +6,7 @@ import type {Release} from '../../helm/types.ts';
 import {getName, textAt} from '../../kubernetes/fields.ts';
 import {getApiGroup, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {Cluster, ResourceLookup} from '../../kubernetes/types.ts';
-import {isResourceAddress, parseResourceAddress} from '../../manifest/address.ts';
+import {formatResourceAddress, type ResourceAddress} from '../../manifest/address.ts';
 import {hasLiveKeepPolicy, isKeptAtUninstall, type ManifestObject} from '../../manifest/objects.ts';
 import {belongsToRelease, getTargetNamespace, sortByRevision} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -36,13 +36,12 @@ type DiscoveredKind = {readonly apiVersion: string; readonly kind: string; reado
  * the release namespace.
  */
 export const resolveResourceAddress = (
-	address: string,
+	{kind, group, namespace: given, name}: ResourceAddress,
 	kinds: readonly DiscoveredKind[],
 	namespace: string,
 ): ObjectName | null => {
-	const {kind, group, namespace: given, name} = parseResourceAddress(address);
 	const found = kinds.find(entry => entry.kind === kind && (group === '' || getApiGroup(entry.apiVersion) === group));
-	return found === undefined || !isResourceAddress(address)
+	return found === undefined
 		? null
 		: {
 				apiVersion: found.apiVersion,
@@ -215,7 +214,7 @@ const checkOtherReleaseManifests = async (
 };
 
 /** `named` holds the addresses of resources mentioned in a log. */
-type OwnershipQuery = Pick<Facts, 'history' | 'apis'> & {readonly named: readonly string[]};
+type OwnershipQuery = Pick<Facts, 'history' | 'apis'> & {readonly named: readonly ResourceAddress[]};
 
 /**
  * Determines who owns each live resource of the latest revision, the deployed revision and the rollback target: this
@@ -240,7 +239,7 @@ export const readOwnership = async (
 	);
 	const logged = addressesFromLog.slice(0, maxResourcesFromLog).flatMap(address => {
 		const name = resolveResourceAddress(address, served ?? commonChartKinds, namespace);
-		return name === null ? [] : [{object: {...name, address}, revisions: []}];
+		return name === null ? [] : [{object: {...name, address: formatResourceAddress(address)}, revisions: []}];
 	});
 	const resources = [...mergeRevisionResources(lists), ...logged];
 	const lookups = await cluster.read(

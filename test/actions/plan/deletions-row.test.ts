@@ -43,7 +43,7 @@ it('says that nothing is deleted only if that is known', async () => {
 	const loss = {
 		kind: 'pod-storage',
 		impact: 'data-loss',
-		object: 'Pod/shop/web',
+		resource: {apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web'},
 		isDeleted: false,
 		isDirect: false,
 		message: '',

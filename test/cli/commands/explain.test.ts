@@ -2,6 +2,7 @@ import path from 'node:path';
 import {afterAll, describe, expect, it} from 'vitest';
 import {describeFinding} from '../../../source/explain/causes.ts';
 import {explainLog} from '../../../source/explain/explain-log.ts';
+import {formatResourceAddress} from '../../../source/manifest/address.ts';
 import {stripControlCharacters} from '../../../source/shared/safe-text.ts';
 import {messages} from '../../explain/messages.ts';
 import {findLeaks} from '../../support/secrets/leaks.ts';
@@ -127,7 +128,13 @@ describe('explain -o json', () => {
 				'reason',
 				'outcome',
 			]);
-			expect(first).toMatchObject({row, release, namespace, object, manager});
+			expect(first).toMatchObject({
+				row,
+				release,
+				namespace,
+				object: object && formatResourceAddress(object),
+				manager,
+			});
 			expect(['certain', 'likely', 'cannot-tell']).toContain(first!['confidence']);
 		}
 	});

@@ -1,4 +1,5 @@
 import {describe, expect, it} from 'vitest';
+import {parseResourceAddress} from '../../../source/manifest/address.ts';
 import {resolveResourceAddress} from '../../../source/triage/ownership/collect.ts';
 
 const kinds = [
@@ -9,7 +10,7 @@ const kinds = [
 ];
 
 const resolveAddress = (address: string): string => {
-	const found = resolveResourceAddress(address, kinds, 'shop');
+	const found = resolveResourceAddress(parseResourceAddress(address), kinds, 'shop');
 	return found === null ? 'none' : [found.apiVersion, found.kind, found.namespace ?? '-', found.name].join(' ');
 };
 
@@ -30,11 +31,10 @@ describe('resolveResourceAddress', () => {
 		expect(resolveAddress('ClusterRole/shop/web')).toBe('rbac.authorization.k8s.io/v1 ClusterRole - web');
 	});
 
-	it('rejects unknown kinds and malformed addresses', () => {
-		expect(
-			['Widget/shop/web', 'Deployment.nowhere/shop/web', 'ConfigMap', 'ConfigMap/', 'ConfigMap/a/b/c', ''].map(
-				address => resolveAddress(address),
-			),
-		).toEqual(['none', 'none', 'none', 'none', 'none', 'none']);
+	it('rejects unknown kinds', () => {
+		expect(['Widget/shop/web', 'Deployment.nowhere/shop/web'].map(address => resolveAddress(address))).toEqual([
+			'none',
+			'none',
+		]);
 	});
 });

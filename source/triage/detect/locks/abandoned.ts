@@ -1,4 +1,3 @@
-import {shortenAddress} from '../../../diff/condense.ts';
 import type {EvaluatedLock} from '../../../release/history/lock.ts';
 import {
 	findRevisionSupersededByPending,
@@ -87,7 +86,7 @@ function adviseOnInstall(facts: Facts, pending: Revision): LockAdvice {
 		effect: "Deletes the release's resources and record. The next install starts from scratch.",
 	});
 	const losses = predictDamage(facts, uninstall).filter(({impact}) => impact === 'data-loss');
-	const atRisk = losses.map(({object}) => shortenAddress(object));
+	const atRisk = losses.map(({resource}) => formatResource(resource));
 	return {
 		rule: 'first-install-stuck',
 		meaning: `Helm cannot install or upgrade ${facts.release.name} until this lock is cleared.`,

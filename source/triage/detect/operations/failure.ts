@@ -1,7 +1,7 @@
 import {summarizeError} from '../../../explain/error-text.ts';
 import {explainLog} from '../../../explain/explain-log.ts';
 import type {Confidence, ExplainFinding, RuleId} from '../../../explain/types.ts';
-import {parseResourceAddress} from '../../../manifest/address.ts';
+import {formatResourceAddress, type ResourceAddress} from '../../../manifest/address.ts';
 import {getDeployedRevision, getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {ReleaseReference, Revision} from '../../../release/history/types.ts';
 import {buildUpgradeOption, offerLastGoodRevision, warnAboutHooks} from '../../options/options.ts';
@@ -25,10 +25,8 @@ import type {Cause} from '../../causes/types.ts';
 const wrongLocationRules: ReadonlySet<RuleId> = new Set(['no-deployed-release', 'name-in-use', 'history-hole']);
 
 /** Whether the error's namespace is that of a resource, which may differ from the release namespace. */
-const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean => {
-	const address = parseResourceAddress(object ?? '');
-	return (address.namespace ?? address.name) === namespace;
-};
+const isResourceNamespace = ({object, namespace}: ExplainFinding): boolean =>
+	(object?.namespace ?? object?.name) === namespace;
 
 /** Matches release storage errors, which always concern the release namespace (`pkg/storage/driver`, Helm 3 and 4). */
 const storageErrorPattern =
@@ -226,7 +224,7 @@ export const buildFailureEvidence = (
 		revision === null ? createEvidence(what, where) : createRecordEvidence(revision, what);
 	return [
 		toEvidence(`failed: ${revision === null ? summarizeError(parsedError.text) : summarizeDescription(revision)}`),
-		...(parsedError.object === null ? [] : [toEvidence(`resource: ${parsedError.object}`)]),
+		...(parsedError.object === null ? [] : [toEvidence(`resource: ${formatResourceAddress(parsedError.object)}`)]),
 		...(parsedError.path === null ? [] : [toEvidence(`field: ${parsedError.path}`)]),
 		...(parsedError.manager === null ? [] : [toEvidence(`field manager: ${parsedError.manager}`)]),
 		...(revision === null && last !== null
@@ -256,10 +254,9 @@ function offerUpgradeAfterFailure(
 }
 
 /** Formats an address as `Deployment api`. Returns `fallback` if the address is missing or too long for a title. */
-export const formatResourceForTitle = (object: string | null, fallback: string): string => {
-	const {kind, name} = parseResourceAddress(object ?? '');
-	const short = `${kind} ${name}`;
-	return name === '' || short.length > 50 ? fallback : short;
+export const formatResourceForTitle = (object: ResourceAddress | null, fallback: string): string => {
+	const short = object && `${object.kind} ${object.name}`;
+	return short === null || short.length > 50 ? fallback : short;
 };
 
 /** States that say that the latest revision failed, but not why. */

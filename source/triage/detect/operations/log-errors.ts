@@ -1,6 +1,7 @@
 import {getRule} from '../../../explain/catalog/runbook.ts';
 import {summarizeError} from '../../../explain/error-text.ts';
 import type {ExplainFinding} from '../../../explain/types.ts';
+import {formatResourceAddress} from '../../../manifest/address.ts';
 import {getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import {isRollback} from '../../revisions.ts';
 import type {Evidence, Facts} from '../../types.ts';
@@ -102,7 +103,9 @@ export function reportLogError(facts: Facts, logError: ExplainFinding): readonly
 		...describeUndoneFailure(facts, logError),
 		evidence: [
 			quote,
-			logError.object === null ? null : createEvidence(`resource: ${logError.object}`, quote.where),
+			logError.object === null
+				? null
+				: createEvidence(`resource: ${formatResourceAddress(logError.object)}`, quote.where),
 			...(last === null
 				? [buildLatestRevisionEvidence(null), ...buildSameNameEvidence(facts)]
 				: [createRecordEvidence(last, `status of the latest revision: ${last.status ?? 'none'}`)]),

@@ -2,7 +2,6 @@
 import {appliesTo} from '../../../graph/graph.ts';
 import {getName, listAt, objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {isRolloutKind} from '../../../kubernetes/workloads.ts';
-import {parseResourceAddress} from '../../../manifest/address.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {capitalize} from '../../../shared/format.ts';
 import {asMapping} from '../../../shared/json.ts';
@@ -129,8 +128,7 @@ function offerForRevision(facts: Facts, failed: Revision): Option | null {
 		.filter(text => /immutable|updates to .+ forbidden|(?:cannot|may not)(?: be)? change/u.test(text));
 	// Server-side apply reports a conflict instead if another manager owns the immutable field.
 	const parsed = parseRevisionError(failed);
-	const named =
-		parsed?.row === 'immutable-field' && !parsed.isBroad ? parseResourceAddress(parsed.object ?? '') : null;
+	const named = parsed?.row === 'immutable-field' && !parsed.isBroad ? parsed.object : null;
 	const isRejected = ({kind, name}: ResourceReference): boolean =>
 		(named?.kind === kind && named.name === name) ||
 		errors.some(text =>

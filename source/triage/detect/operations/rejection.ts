@@ -1,6 +1,5 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import type {RuleId} from '../../../explain/types.ts';
-import {parseResourceAddress} from '../../../manifest/address.ts';
 import {getReleaseResources} from '../../revisions.ts';
 import type {Facts, ResourceReference} from '../../types.ts';
 import type {Cause, Detector, ChangeSearch} from '../../causes/types.ts';
@@ -9,11 +8,11 @@ import {findOperationFailure, type OperationFailure} from './failure.ts';
 
 /** Errors often omit the namespace, which the failed revision's manifest supplies. */
 export function findRejectedResource({release}: Facts, {parsed, revision}: OperationFailure): ResourceReference {
-	const {kind, namespace, name} = parseResourceAddress(parsed.object ?? '');
-	if (name === '') {
+	if (parsed.object === null) {
 		return {kind: 'Release', namespace: release.namespace, name: release.name};
 	}
 
+	const {kind, namespace, name} = parsed.object;
 	const failed = revision?.record.decoded?.release;
 	const stored = (failed ? getReleaseResources(failed) : []).find(item => item.kind === kind && item.name === name);
 	return {kind, namespace: namespace ?? stored?.namespace ?? null, name};

@@ -1,4 +1,4 @@
-import {parseResourceAddress} from '../../../manifest/address.ts';
+import {formatResourceAddress, type ResourceAddress} from '../../../manifest/address.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {
 	createFailureCause,
@@ -40,7 +40,7 @@ const describeSecondInstallation = (object: string): Partial<FailureDetails> => 
 	},
 });
 
-const buildAdoptConflictOption = (facts: Facts, object: string, address: string | null): Option =>
+const buildAdoptConflictOption = (facts: Facts, object: string, address: ResourceAddress | null): Option =>
 	buildAdoptOption(facts, {
 		objects: address === null ? [] : [address],
 		title: `Adopt ${object}`,
@@ -51,7 +51,7 @@ const buildAdoptConflictOption = (facts: Facts, object: string, address: string 
 		needs: address === null ? 'the name of the resource, which the error does not include' : null,
 	});
 
-const offerAdoptingUpgrade = (facts: Facts, object: string, address: string | null): readonly Option[] =>
+const offerAdoptingUpgrade = (facts: Facts, object: string, address: ResourceAddress | null): readonly Option[] =>
 	address === null || facts.history.revisions.length === 0
 		? []
 		: [
@@ -59,7 +59,7 @@ const offerAdoptingUpgrade = (facts: Facts, object: string, address: string | nu
 					...offerUpgrade(facts, {
 						title: `Adopt ${object} and upgrade, in one plan`,
 						effect: 'The plan shows what the chart changes in the resource, and names any other that must be adopted.',
-						adopt: address,
+						adopt: formatResourceAddress(address),
 						whyChart: whyUnrecordedChart,
 					}),
 					id: 'fix',
@@ -73,10 +73,9 @@ const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
 };
 
 /** Helm gives hooks no ownership metadata, so it rejects one that has become a regular resource. */
-function explainFormerHook({history}: Facts, address: string | null): string | null {
-	const {kind, name} = parseResourceAddress(address ?? '');
+function explainFormerHook({history}: Facts, address: ResourceAddress | null): string | null {
 	const source = history.revisions.find(({record}) =>
-		record.decoded?.release?.hooks.some(hook => hook.kind === kind && hook.name === name),
+		record.decoded?.release?.hooks.some(hook => hook.kind === address?.kind && hook.name === address.name),
 	);
 	return source === undefined
 		? null
@@ -85,8 +84,10 @@ function explainFormerHook({history}: Facts, address: string | null): string | n
 }
 
 /** Finds the conflicting live resource, if ownership was read. */
-const findConflictingResource = ({ownership}: Facts, address: string | null): OwnedObject | null =>
-	ownership.known ? (ownership.value.find(object => object.address === address) ?? null) : null;
+const findConflictingResource = ({ownership}: Facts, address: ResourceAddress | null): OwnedObject | null =>
+	ownership.known && address !== null
+		? (ownership.value.find(object => object.address === formatResourceAddress(address)) ?? null)
+		: null;
 
 const otherReleaseClauses: Readonly<Record<Extract<ObjectOwner, {readonly kind: 'other-release'}>['lists'], string>> = {
 	yes: 'whose latest revision includes it',

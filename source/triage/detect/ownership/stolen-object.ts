@@ -138,7 +138,7 @@ const isOwnerGone = ({owner}: OwnedObject): boolean => owner.kind === 'other-rel
  */
 const buildReclaimOption = (facts: Facts, foreignOwned: readonly OwnedObject[], objects: string): Option =>
 	buildAdoptOption(facts, {
-		objects: foreignOwned.map(({address}) => address),
+		objects: foreignOwned,
 		title: 'Reclaim the resource',
 		risk: foreignOwned.every(isOwnerGone) ? 'medium' : 'high',
 		effect: 'This release owns the resource again, and the next upgrade overwrites it.',
