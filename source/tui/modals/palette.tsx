@@ -4,9 +4,16 @@ import {createLinesView, renderCursor, renderInputLine, renderParagraph} from '.
 import {gap, piece, type LineSpec} from '../components/span.ts';
 import {bind, formatKeyName, type Binding} from '../keys/table.ts';
 import {allNamespaces, namespacePattern} from '../state/environment.ts';
-import {flash, type Intent} from '../state/intent.ts';
+import {flash} from '../state/intent.ts';
 import {applyEditEvent, emptyTextInput, splitAtCaret, type TextInput, type CaretSplit} from '../state/line-edit.ts';
-import {closeModal, keepModalOpen, type Modal, type ModalEvent, type ModalUpdate} from '../state/screen.ts';
+import {
+	closeModal,
+	keepModalOpen,
+	type Modal,
+	type ModalEvent,
+	type ModalUpdate,
+	type ModalIntent,
+} from '../state/screen.ts';
 import {clampListPosition, initialListPosition, moveCursor, type ListPosition} from '../state/scroll.ts';
 
 /** `bindings` are the commands that were active when the palette was opened. */
@@ -86,7 +93,7 @@ function findCommands({bindings, line: {text}}: PaletteState): readonly Binding[
 				}));
 }
 
-function toIntent({verb}: Binding, query: string): Intent {
+function toIntent({verb}: Binding, query: string): ModalIntent {
 	const name = parseSwitch(query)?.name;
 	return name === undefined
 		? {kind: 'verb', verb}

@@ -1,5 +1,4 @@
 import type {ActionRequest} from '../../actions/action.ts';
-import type {KeyCommand} from '../keys/table.ts';
 import type {OpenModalIntent} from '../modals/registry.ts';
 import type {OpenScreenIntent} from '../screens/registry.ts';
 import type {ReleaseName, EffectName} from './effect.ts';
@@ -22,7 +21,6 @@ export type Intent =
 	/** Sent by a modal to the screen below it. */
 	| {readonly kind: 'answer'; readonly question: string; readonly texts: readonly string[]}
 	| {readonly kind: 'filtered'; readonly text: string}
-	| {readonly kind: 'verb'; readonly verb: KeyCommand}
 	/** A watch saw these releases change. Only screens that define `watches` reload. */
 	| {readonly kind: 'updated'; readonly releases: readonly ReleaseName[]}
 	/** An action changed a release, so the screens that display it must reload. */

@@ -12,16 +12,19 @@ export type ModalEvent =
 	| {readonly kind: 'key'; readonly key: Keystroke}
 	| {readonly kind: 'paste'; readonly text: string};
 
-/** If `close` is set, the modal is removed before its intents are handled. */
-export type ModalUpdate<S> = {readonly state: S; readonly close: boolean; readonly intents: readonly Intent[]};
+/** A modal can also run a command, as if its key had been pressed. */
+export type ModalIntent = Intent | {readonly kind: 'verb'; readonly verb: KeyCommand};
 
-export const keepModalOpen = <S>(state: S, ...intents: readonly Intent[]): ModalUpdate<S> => ({
+/** If `close` is set, the modal is removed before its intents are handled. */
+export type ModalUpdate<S> = {readonly state: S; readonly close: boolean; readonly intents: readonly ModalIntent[]};
+
+export const keepModalOpen = <S>(state: S, ...intents: readonly ModalIntent[]): ModalUpdate<S> => ({
 	state,
 	close: false,
 	intents,
 });
 
-export const closeModal = <S>(state: S, ...intents: readonly Intent[]): ModalUpdate<S> => ({
+export const closeModal = <S>(state: S, ...intents: readonly ModalIntent[]): ModalUpdate<S> => ({
 	state,
 	close: true,
 	intents,
