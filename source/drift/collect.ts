@@ -2,7 +2,9 @@ import {readHelmRelease} from '../gitops/collect.ts';
 import {createReader} from '../gitops/reader.ts';
 import {inspectHealth, prefetchHealthInputs} from '../health/collect.ts';
 import {omitManagedFields} from '../kubernetes/fields.ts';
+import {getLiveObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster, Discovery, ResourceLookup} from '../kubernetes/types.ts';
+import {formatResourceAddress} from '../manifest/address.ts';
 import type {ManifestObject} from '../manifest/objects.ts';
 import {getTargetNamespace} from '../release/history/identity.ts';
 import {getDeployedRevision, getLastRevision} from '../release/history/revisions.ts';
@@ -25,7 +27,6 @@ import {formatCount} from '../shared/format.ts';
 import {createProgressStep, forwardProgress, mapPartials, type AsyncTask} from '../shared/progress.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {
-	compareMovedResource,
 	compareStoredResource,
 	prepareApplyPredictions,
 	reportUnlistedResource,
@@ -38,7 +39,6 @@ import {createFluxNormalizer} from './flux-ignore.ts';
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
 import {findUnlistedResources, summarizeDrift} from './object-state.ts';
 import {indexAutoscalers, readDriftRelatedResources} from './related-objects.ts';
-import {moveToServedGroup} from './served-group.ts';
 import {markWaitingResources, toObservations} from './sequence.ts';
 import type {DriftReport, ObjectDrift} from './types.ts';
 
@@ -126,12 +126,11 @@ async function* compareRelease(
 	const {objects, invalid, hooks} = await readStoredManifest(session, chosen.release, scope, signal);
 	const kinds = await listKindsInHistory(history);
 	yield createProgressStep(`reading ${formatCount(objects.length, 'live resource')}`);
-	const targets = objects.map(object => moveToServedGroup(object, servedKinds));
 	prefetchHealthInputs(cluster, objects, signal);
 	const isFluxRelease = findHelmReleaseLabels(chosen.release.manifest) !== null;
 	const fluxReader = isFluxRelease ? await createReader(session, signal) : null;
 	const [liveResults, related, createPredictor, helmRelease] = await Promise.all([
-		cluster.read(targets, signal),
+		cluster.read(objects, signal),
 		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
 		prepareApplyPredictions(session, history, scope, signal),
 		fluxReader && readHelmRelease(fluxReader, history),
@@ -171,13 +170,14 @@ async function* compareRelease(
 			redactor.learnJson(omitManagedFields(result.value.value));
 		}
 
-		const isMoved = targets[index] !== object;
-		compared.push((isMoved ? compareMovedResource : compareStoredResource)(object, result, context));
+		compared.push(compareStoredResource(object, result, context));
 	}
 
+	// A resource that is stored in a removed API group has another address now.
+	const found = liveObjects.filter(live => live !== null).map(live => getLiveObjectName(live));
 	for (const object of findUnlistedResources(
 		related.marked,
-		new Set([...objects, ...targets, ...hooks].map(({address}) => address)),
+		new Set([...objects, ...found, ...hooks].map(name => formatResourceAddress(name))),
 	)) {
 		redactor.learnJson(object.live);
 		compared.push(reportUnlistedResource(object, context));

@@ -1,4 +1,4 @@
-import {getApiGroup} from '../kubernetes/resource-name.ts';
+import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
 import type {ApplyConflict, Cluster, ResourceLookup} from '../kubernetes/types.ts';
 import type {KindScope} from '../manifest/address.ts';
 import {resolveManifestObjects, type ManifestObject} from '../manifest/objects.ts';
@@ -349,6 +349,15 @@ export function compareStoredResource(
 	const desired = toDesiredObject(object, context);
 	switch (result.value.found) {
 		case 'here': {
+			// The fields of a removed API group differ from those of its replacement.
+			if (
+				getApiGroup(object.apiVersion) === 'extensions' &&
+				getLiveObjectName(result.value.value).apiVersion !== object.apiVersion
+			) {
+				const why = `It exists, but was not compared, because ${object.apiVersion} is no longer served.`;
+				return {...reportUnknownResource(object, why), live: result.value.value};
+			}
+
 			return compareExistingResource(object, desired, result.value.value, context);
 		}
 
@@ -365,18 +374,6 @@ export function compareStoredResource(
 			return {...reportUnknownResource(object, why), isUnsaved: true};
 		}
 	}
-}
-
-/** The fields of a removed API version differ from those of its replacement, so they are not compared. */
-export function compareMovedResource(
-	object: ManifestObject,
-	result: Result<ResourceLookup>,
-	context: DriftCheckContext,
-): ObjectDrift {
-	const why = `It exists, but was not compared, because ${object.apiVersion} is no longer served.`;
-	return result.ok && result.value.found === 'here'
-		? {...reportUnknownResource(object, why), live: result.value.value}
-		: compareStoredResource(object, result, context);
 }
 
 export const reportUnlistedResource = (object: UnlistedResource, context: DriftCheckContext): ObjectDrift =>

@@ -4,7 +4,7 @@ import {getJson} from './get.ts';
 import type {ApiRequestInfo} from './http/api-errors.ts';
 import type {Connection} from './connection/connection.ts';
 import {getObjectList, getStringList} from './object-fields.ts';
-import {getApiGroup, type KindVersion} from './resource-name.ts';
+import {getApiGroup, getCurrentApiGroup, type KindVersion} from './resource-name.ts';
 import type {Cluster, Discovery, ServedKind} from './types.ts';
 
 type GroupVersion = {readonly apiVersion: string; readonly kinds: readonly ServedKind[]; readonly isStale: boolean};
@@ -177,9 +177,8 @@ const findServedVersion = (
 	{kinds, unavailableGroups: unanswered}: Discovery,
 	{apiVersion, kind}: KindVersion,
 ): ServedKind | null => {
-	const candidates = kinds.filter(
-		candidate => candidate.kind === kind && getApiGroup(candidate.apiVersion) === getApiGroup(apiVersion),
-	);
+	const group = getCurrentApiGroup({apiVersion, kind});
+	const candidates = kinds.filter(candidate => candidate.kind === kind && getCurrentApiGroup(candidate) === group);
 	return (
 		candidates.find(candidate => candidate.apiVersion === apiVersion) ??
 		candidates.find(candidate => !unanswered.includes(candidate.apiVersion)) ??
@@ -189,7 +188,7 @@ const findServedVersion = (
 
 const resolveServedKind = (discovery: Discovery, requested: KindVersion): KindLookupResult => {
 	const found = findServedVersion(discovery, requested);
-	const group = getApiGroup(requested.apiVersion);
+	const group = getCurrentApiGroup(requested);
 	return found === null && discovery.unavailableGroups.some(version => getApiGroup(version) === group)
 		? fail(
 				'server-error',

@@ -11,6 +11,21 @@ export const isSameKindVersion = (a: KindVersion, b: KindVersion): boolean =>
 export const getApiGroup = (apiVersion: string): string =>
 	apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : '';
 
+const groupsAfterExtensions: ReadonlyMap<string, string> = new Map([
+	['DaemonSet', 'apps'],
+	['Deployment', 'apps'],
+	['ReplicaSet', 'apps'],
+	['Ingress', 'networking.k8s.io'],
+	['NetworkPolicy', 'networking.k8s.io'],
+	['PodSecurityPolicy', 'policy'],
+]);
+
+/** The kinds of the removed `extensions` group moved to other groups, together with their resources. */
+export function getCurrentApiGroup({apiVersion, kind}: KindVersion): string {
+	const group = getApiGroup(apiVersion);
+	return group === 'extensions' ? (groupsAfterExtensions.get(kind) ?? group) : group;
+}
+
 /** A missing apiVersion, kind or name becomes an empty string. */
 export const getLiveObjectName = (live: unknown): ObjectName => {
 	const metadata = getObjectField(live, 'metadata');

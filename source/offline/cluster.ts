@@ -2,7 +2,7 @@
 import {setImmediate} from 'node:timers/promises';
 import {selectLogLines} from '../kubernetes/log-lines.ts';
 import {compareResourceVersions} from '../kubernetes/object-metadata.ts';
-import {getApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
+import {getCurrentApiGroup, type ObjectName} from '../kubernetes/resource-name.ts';
 import {parseFieldSelector, parseLabelSelector} from '../kubernetes/selectors.ts';
 import type {Cluster, ListQuery, ResourceLookup} from '../kubernetes/types.ts';
 import {isNamespaced} from '../manifest/address.ts';
@@ -32,7 +32,8 @@ type Collection = Omit<ObjectName, 'name'>;
 
 /** Matches any version. A resource without an apiVersion is matched by kind alone. */
 const isSameKind = ({apiVersion, kind}: Pick<StoredResource, 'apiVersion' | 'kind'>, query: Collection): boolean =>
-	kind === query.kind && (apiVersion === null || getApiGroup(apiVersion) === getApiGroup(query.apiVersion));
+	kind === query.kind &&
+	(apiVersion === null || getCurrentApiGroup({apiVersion, kind}) === getCurrentApiGroup(query));
 
 const resolveScope = <T extends Collection>({facts}: ObjectStore, query: T): T =>
 	isNamespaced(query.apiVersion, query.kind, facts?.kinds ?? null) ? query : {...query, namespace: null};

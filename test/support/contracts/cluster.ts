@@ -230,11 +230,8 @@ export const clusterContract = (
 				expect(results.map(result => getFoundValue(result))).toEqual([objects[2], objects[5]]);
 			});
 
-			it('falls back to another API version of the kind', async () => {
-				const [result] = await fixture.cluster.read(
-					[name('apps/v1beta2', 'Deployment', 'shop', 'api')],
-					neverAborted,
-				);
+			it.each(['apps/v1beta2', 'extensions/v1beta1'])('reads %s through the served version', async stored => {
+				const [result] = await fixture.cluster.read([name(stored, 'Deployment', 'shop', 'api')], neverAborted);
 				expect(getFoundValue(result)).toMatchObject({
 					apiVersion: 'apps/v1',
 					kind: 'Deployment',
