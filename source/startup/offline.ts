@@ -1,5 +1,5 @@
 /** Wires up the file-based backends, including the demo. */
-import {readSnapshotBytes} from '../offline/files/find-snapshot.ts';
+import {findSnapshot, type FoundSnapshot} from '../offline/files/find-snapshot.ts';
 import {openDirectory} from '../offline/files/open.ts';
 import {filterDriver} from '../offline/files/storage.ts';
 import {createMemoryBackend} from '../offline/memory/backend.ts';
@@ -45,7 +45,7 @@ const openInputPath = async (path: string, options: SessionOptions, {files}: Loc
 
 const createSnapshotBackend = async (
 	path: string,
-	bytes: Result<Uint8Array>,
+	{bytes, skipped}: FoundSnapshot,
 	options: SessionOptions,
 	services: LocalServices,
 ): Promise<Result<Backend>> => {
@@ -63,7 +63,9 @@ const createSnapshotBackend = async (
 		return snapshot;
 	}
 
-	const backend = replaySnapshot(snapshot.value, services, options.namespace);
+	const notes = skipped.map(name => `Skipped ${name}: only the snapshot beside it was read.`);
+	const warnings = [...snapshot.value.warnings, ...notes];
+	const backend = replaySnapshot({...snapshot.value, warnings}, services, options.namespace);
 	return ok({...backend, store: applyDriverFilter(backend.store, driver.value), clock: services.clock});
 };
 
@@ -76,7 +78,7 @@ export const createFileBackend = async (
 	options: SessionOptions,
 	services: LocalServices,
 ): Promise<Result<Backend>> => {
-	const snapshot = await readSnapshotBytes(path, services.files);
+	const snapshot = await findSnapshot(path, services.files);
 	if (snapshot !== null) {
 		return createSnapshotBackend(path, snapshot, options, services);
 	}

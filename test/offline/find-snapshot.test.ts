@@ -3,7 +3,7 @@ import {tmpdir} from 'node:os';
 import path from 'node:path';
 import {zipSync} from 'fflate';
 import {afterAll, expect, it} from 'vitest';
-import {readSnapshotBytes} from '../../source/offline/files/find-snapshot.ts';
+import {findSnapshot} from '../../source/offline/files/find-snapshot.ts';
 import {readInput} from '../../source/shared/read-input.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'helm-triage-'));
@@ -31,8 +31,9 @@ it.each([
 
 		writeFileSync(`${folder}.zip`, zipSync(files));
 		for (const input of [folder, `${folder}.zip`]) {
-			const found = await readSnapshotBytes(input, {readInput});
-			expect(found?.ok === true && snapshot.equals(found.value)).toBe(isFound);
+			const found = await findSnapshot(input, {readInput});
+			expect(found?.bytes.ok === true && snapshot.equals(found.bytes.value)).toBe(isFound);
+			expect(found?.skipped).toEqual(isFound ? Object.keys(others) : undefined);
 		}
 	},
 );

@@ -1,6 +1,6 @@
 /** Lists the files of tar and zip archives in memory. Entry names are only labels: nothing is written to disk. */
 import {Buffer} from 'node:buffer';
-import {Unzip, UnzipInflate} from 'fflate';
+import {Unzip, UnzipInflate, unzipSync} from 'fflate';
 
 type ArchiveEntry = {readonly name: string; readonly bytes: Uint8Array};
 
@@ -97,10 +97,24 @@ const dropVeleroCopies = ({entries, error}: Archive): Archive => {
 	};
 };
 
+export const hasZipMagic = (bytes: Buffer): boolean => readNullTerminatedString(bytes, 0, 4) === 'PK\u{3}\u{4}';
+
+/** Reads only the directory of the archive. Throws if that is damaged. */
+export function listZipFiles(bytes: Uint8Array): readonly string[] {
+	const names: string[] = [];
+	unzipSync(bytes, {
+		filter({name}) {
+			names.push(name);
+			return false;
+		},
+	});
+	return names.filter(name => !name.endsWith('/'));
+}
+
 /** Returns null if the bytes are neither a tar nor a zip archive. */
 export const readArchive = (input: Uint8Array, maxBytes: number): Archive | null => {
 	const bytes = Buffer.from(input.buffer, input.byteOffset, input.length);
-	if (readNullTerminatedString(bytes, 0, 4) === 'PK\u{3}\u{4}') {
+	if (hasZipMagic(bytes)) {
 		return dropVeleroCopies(readZip(bytes, maxBytes));
 	}
 
