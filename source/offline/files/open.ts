@@ -9,6 +9,7 @@ import {fail, ok, type Result} from '../../shared/result.ts';
 import {parseScenarioFacts, type Scenario, type ScenarioMetadata, type ScenarioResource} from '../scenario.ts';
 import {createDirectoryCluster} from './cluster.ts';
 import {createFolderIndex} from './index.ts';
+import {createRecordLimit} from './record-limit.ts';
 import {openDumpSource, type DumpSource, type DumpSourceOptions} from './source.ts';
 import {createDirectoryReleaseStore} from './storage.ts';
 
@@ -92,7 +93,7 @@ export const openDirectory = async (inputPath: string, options: DumpSourceOption
 	const index = createFolderIndex(source.value);
 	return ok({
 		name: inputPath === '-' ? 'standard input' : path.basename(path.resolve(inputPath)),
-		store: createDirectoryReleaseStore(index, recorded?.serverTime ?? null),
+		store: createDirectoryReleaseStore(index, recorded?.serverTime ?? null, createRecordLimit(options)),
 		cluster: namespace => createDirectoryCluster(index, namespace),
 		recording:
 			recorded === null

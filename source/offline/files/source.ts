@@ -235,7 +235,12 @@ const readDumpFile = async (
 ): Promise<Result<ParsedFile>> => {
 	const bytes = await readInput(file.path, maxFileBytes, signal);
 	return bytes.ok
-		? ok(parseFile(bytes.value, file, {maxBytes: maxDecodedBytes, maxInputBytes: maxFileBytes}))
+		? ok(
+				parseFile(bytes.value, file, {
+					maxBytes: maxDecodedBytes,
+					maxInputBytes: Math.max(maxFileBytes, maxDecodedBytes),
+				}),
+			)
 		: bytes;
 };
 

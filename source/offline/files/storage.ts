@@ -14,6 +14,7 @@ import {failReadInterrupted} from '../../shared/read-input.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {findMaxOrNull} from '../../shared/time.ts';
 import type {FolderIndex, IndexedFile} from './index.ts';
+import type {RecordLimit} from './record-limit.ts';
 import {describeFile, type DumpFile} from './source.ts';
 
 /** Wraps a store so that it lists only the records of one storage driver. */
@@ -75,7 +76,11 @@ const truncateReadErrors = (errors: readonly AppError[]): readonly AppError[] =>
  * Listing retains only metadata, and bodies are parsed on demand. The latest server timestamp in any resource is a
  * lower bound for the current time. Duplicate records are merged if their resourceVersions can be compared.
  */
-export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: number | null = null): ReleaseStore => {
+export const createDirectoryReleaseStore = (
+	index: FolderIndex,
+	serverTime: number | null,
+	admit: RecordLimit,
+): ReleaseStore => {
 	const {label} = index;
 	const filesByOrigin = new Map<string, DumpFile>();
 
@@ -170,7 +175,7 @@ export const createDirectoryReleaseStore = (index: FolderIndex, serverTime: numb
 				candidate.object.origin === object.origin &&
 				getRecordCacheKey(candidate.object) === getRecordCacheKey(object),
 		);
-		return record === undefined ? notFound : ok(record);
+		return record === undefined ? notFound : admit(sourceFile, record);
 	};
 
 	return {list, read};

@@ -232,20 +232,3 @@ export const readBareRecords = (text: string, origin: string, limits: DecodeLimi
 
 	return records;
 };
-
-/**
- * Finds payloads in the middle of lines, such as behind a CI prefix or in a table. Returns nothing unless there are
- * more than the `known` ones and one is a release, because other gzip data starts in the same way.
- */
-export function readEmbeddedRecords(
-	text: string,
-	known: number,
-	origin: string,
-	limits: DecodeLimits,
-): readonly BareRecord[] {
-	const payloads = text.match(/(?<![\d+/A-Za-z])(?:H4sI|SDRzS)[\d+/A-Za-z]{32}[\d+/=A-Za-z]*/gu) ?? [];
-	const records = (payloads.length > known ? payloads : []).flatMap((payload, index) =>
-		findBarePayloads(payload).map(found => decodeBarePayload(found, `${origin}#${index + 1}`, limits)),
-	);
-	return records.some(({stored}) => stored.object.name !== '') ? records : [];
-}

@@ -7,14 +7,8 @@ import {diagnoseInvalidJson} from '../record/decode-errors.ts';
 import type {DecodeLimits} from '../record/decode-payload.ts';
 import {gunzip, hasGzipMagic} from '../record/gzip.ts';
 import {readArchive, type Archive} from './archive.ts';
-import {
-	decodeBarePayload,
-	isReleaseJson,
-	readBareRecords,
-	readEmbeddedRecords,
-	type BareRecord,
-} from './bare-payload.ts';
-import {findSections, type InputSection} from './pasted-text.ts';
+import {decodeBarePayload, isReleaseJson, readBareRecords, type BareRecord} from './bare-payload.ts';
+import {findEmbeddedPayloads, findSections, type InputSection} from './pasted-text.ts';
 import {parseDumpSections, type DumpParseError, type NonRecordObject} from './read-objects.ts';
 
 /** Half of the longest string that Node can hold. */
@@ -46,13 +40,8 @@ export type ParsedInput = {
 	readonly hasChart?: boolean;
 };
 
-/** `budget` is shared by all levels of an archive, so that nesting cannot multiply the limit. */
-type InputParseContext = {
-	readonly name: string;
-	readonly limits: InputLimits;
-	readonly depth: number;
-	readonly budget: {bytes: number};
-};
+/** All levels of an archive and all records draw on `limits.shared`, so that nesting cannot multiply the limit. */
+type InputParseContext = {readonly name: string; readonly limits: Required<InputLimits>; readonly depth: number};
 
 export const saveRecordsHint = 'Save the records with `kubectl get secret -n NAMESPACE -l owner=helm -o yaml`.';
 
@@ -80,7 +69,7 @@ const rejectInput = (message: string, hint = saveRecordsHint): ParsedInput => ({
 
 const rejectOversizedInput = ({name, limits}: InputParseContext): ParsedInput =>
 	rejectInput(
-		`${name} decompresses to more than ${formatBytes(limits.maxInputBytes ?? maxInputBytes)}, the limit for one input.`,
+		`${name} decompresses to more than ${formatBytes(limits.maxInputBytes)}, the limit for one input.`,
 		'Unpack it and open the folder with --from, or save one namespace at a time.',
 	);
 
@@ -97,7 +86,17 @@ const outputsWithoutPayload: ReadonlyArray<readonly [command: string, pattern: R
 	['helm get metadata', /^DEPLOYED_AT: |"deployedAt":/mu],
 ];
 
-const parseInputText = (text: string, {name, limits}: InputParseContext): ParsedInput => {
+const readSection = ({text, line}: InputSection, {name, limits}: InputParseContext): readonly BareRecord[] =>
+	readBareRecords(text, `${name}:${line}`, limits);
+
+/** Other gzip data starts like a payload, so candidates count only if one of them is a release. */
+function readCandidates(candidates: readonly InputSection[], context: InputParseContext): readonly BareRecord[] {
+	const records = candidates.flatMap(section => readSection(section, context));
+	return records.some(({stored}) => stored.object.name !== '') ? records : [];
+}
+
+const parseInputText = (text: string, context: InputParseContext): ParsedInput => {
+	const {name, limits} = context;
 	if (text.trim() === '') {
 		return createEmptyInput('empty');
 	}
@@ -113,11 +112,11 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 		return rejectInput(`${name} has more than ${maxInputLines} lines, the limit for one input.`);
 	}
 
-	const {sections, stripped} = findSections(text);
+	const {sections, embedded, stripped} = findSections(text);
 	const documents: InputSection[] = [];
-	const bare: BareRecord[] = [];
+	const bare = [...readCandidates(embedded, context)];
 	for (const section of sections) {
-		const found = readBareRecords(section.text, `${name}:${section.line}`, limits);
+		const found = readSection(section, context);
 		bare.push(...found);
 		if (found.length === 0) {
 			documents.push(section);
@@ -125,15 +124,24 @@ const parseInputText = (text: string, {name, limits}: InputParseContext): Parsed
 	}
 
 	// A payload that is not gzip has no recognizable prefix, so it is accepted only as the whole input.
-	const wholeInputRecords = sections.length === 0 ? readBareRecords(text, name, limits) : [];
+	const wholeInputRecords = sections.length + bare.length === 0 ? readBareRecords(text, name, limits) : [];
 	if (wholeInputRecords.length > 0) {
 		return {...createEmptyInput('payload'), bare: wholeInputRecords};
 	}
 
 	const {records, others, syntaxErrors} = parseDumpSections(documents, name);
-	const embedded = records.length + others.length > 0 ? [] : readEmbeddedRecords(text, bare.length, name, limits);
-	if (embedded.length > 0) {
-		return {...createEmptyInput('payload'), bare: embedded, notes: [`${name}: ignored surrounding text.`]};
+	// A log line can pass for YAML or JSON.
+	const unparsed = records.length + others.length === 0 ? documents : [];
+	const quoted = readCandidates(
+		unparsed.flatMap(section => findEmbeddedPayloads(section.text, section.line)),
+		context,
+	);
+	if (quoted.length > 0) {
+		return {
+			...createEmptyInput('payload'),
+			bare: [...bare, ...quoted],
+			notes: [`${name}: ignored surrounding text.`],
+		};
 	}
 
 	const start = text.slice(0, 4096);
@@ -202,13 +210,16 @@ const parseArchive = ({entries, error}: Archive, context: InputParseContext): Pa
 
 /** Gzip is either a compressed file or the innermost layer of a payload. */
 const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput => {
-	const {name, limits, budget, depth} = context;
+	const {name, limits, depth} = context;
+	const {shared} = limits;
+	// Decoding unpacks the same bytes again, which must not count twice.
+	const payloadLimits = {...limits, shared: {...shared}};
 	const asPayload = (): ParsedInput => ({
 		...createEmptyInput('payload'),
-		bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, limits)],
+		bare: [decodeBarePayload({entry: 'gzip', bytes}, `${name}#1`, payloadLimits)],
 	});
 	const isDump = /\.(?:tgz|(?:tar|ya?ml|txt|log)\.gz)$/iu.test(name);
-	let unpacked = gunzip(bytes, budget.bytes);
+	let unpacked = gunzip(bytes, shared.bytes);
 	// BSD tar pads its compressed output with zeros.
 	if (
 		!unpacked.ok &&
@@ -216,12 +227,12 @@ const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput =
 		isDump &&
 		bytes.subarray(unpacked.error.offset!).every(byte => byte === 0)
 	) {
-		unpacked = gunzip(bytes.subarray(0, unpacked.error.offset!), budget.bytes);
+		unpacked = gunzip(bytes.subarray(0, unpacked.error.offset!), shared.bytes);
 	}
 
 	if (!unpacked.ok) {
 		if (unpacked.error.code === 'too-big') {
-			budget.bytes = 0;
+			shared.bytes = 0;
 			return isDump || depth > 0
 				? rejectOversizedInput(context)
 				: {...asPayload(), problems: rejectOversizedInput(context).problems};
@@ -232,7 +243,7 @@ const parseGzip = (bytes: Uint8Array, context: InputParseContext): ParsedInput =
 			: asPayload();
 	}
 
-	budget.bytes -= unpacked.bytes.length;
+	shared.bytes -= unpacked.bytes.length;
 	const inner = parseInputBytes(unpacked.bytes, {...context, depth: depth + 1});
 	if (inner.kind === 'payload') {
 		return inner.bare.length === 1 && inner.notes.length === 0 && isReleaseJson(unpacked.bytes)
@@ -256,10 +267,11 @@ const parseInputBytes = (bytes: Uint8Array, context: InputParseContext): ParsedI
 		return parseGzip(bytes, context);
 	}
 
-	const archive = readArchive(bytes, context.budget.bytes);
+	const {shared} = context.limits;
+	const archive = readArchive(bytes, shared.bytes);
 	if (archive !== null) {
 		const size = archive.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
-		context.budget.bytes -= archive.error === 'too-big' ? context.budget.bytes : Math.max(0, size - bytes.length);
+		shared.bytes -= archive.error === 'too-big' ? shared.bytes : Math.max(0, size - bytes.length);
 		return parseArchive(archive, context);
 	}
 
@@ -268,16 +280,11 @@ const parseInputBytes = (bytes: Uint8Array, context: InputParseContext): ParsedI
 };
 
 /** Makes the records that are decoded with these limits share the limit for one input. */
-export const shareLimit = (limits: InputLimits): InputLimits => ({
-	shared: {bytes: Math.max(limits.maxBytes, limits.maxInputBytes ?? maxInputBytes)},
-	...limits,
-});
+export function shareLimit(limits: InputLimits): Required<InputLimits> {
+	const bytes = limits.maxInputBytes ?? Math.max(limits.maxBytes, maxInputBytes);
+	return {maxInputBytes: bytes, shared: {bytes}, ...limits};
+}
 
 /** Never throws. `name` appears in messages and in the origin of each record. */
 export const parseInput = (bytes: Uint8Array, name: string, limits: InputLimits): ParsedInput =>
-	parseInputBytes(bytes, {
-		name,
-		limits: shareLimit(limits),
-		depth: 0,
-		budget: {bytes: limits.maxInputBytes ?? maxInputBytes},
-	});
+	parseInputBytes(bytes, {name, limits: shareLimit(limits), depth: 0});

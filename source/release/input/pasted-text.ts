@@ -212,10 +212,6 @@ const appendToSection = (section: OpenSection, line: InputLine, stripped: Set<st
 
 const closeSection = (section: OpenSection, stripped: Set<string>): InputSection => {
 	const {format, first, lines, trailing} = section;
-	for (const line of trailing) {
-		recordDroppedLine(line, stripped);
-	}
-
 	// Blank lines and lines that start with # may be the end of a block scalar.
 	const tail =
 		format === 'yaml' ? trailing.filter(line => isBlankOrComment(line)).map(line => dedent(section, line)) : [];
@@ -240,23 +236,51 @@ const closeSection = (section: OpenSection, stripped: Set<string>): InputSection
 	return {format, text, line: first.number};
 };
 
+/** Example: `map[release:H4sIAAAA…]`. */
+const embeddedPayloadPattern = /(?<![\d+/A-Za-z])(?:H4sI|SDRzS)[\d+/A-Za-z]{32}[\d+/=A-Za-z]*/gu;
+
+/** Cuts encoded gzip data out of other text, such as a line with a CI prefix or a table. It need not be a release. */
+export const findEmbeddedPayloads = (text: string, line: number): readonly InputSection[] => {
+	const payloads = text.match(embeddedPayloadPattern);
+	return payloads === null ? [] : [{format: 'payload', text: payloads.join(' '), line}];
+};
+
+type SplitText = {
+	readonly sections: readonly InputSection[];
+	/** The possible payloads in the text around the sections. */
+	readonly embedded: readonly InputSection[];
+	readonly stripped: readonly string[];
+};
+
 /** Splits text into sections of data, and names what was stripped from around them. Clean input is not changed. */
-export const findSections = (
-	text: string,
-): {readonly sections: readonly InputSection[]; readonly stripped: readonly string[]} => {
+export const findSections = (text: string): SplitText => {
 	const sections: InputSection[] = [];
+	const embedded: InputSection[] = [];
 	const stripped = new Set<string>();
+	const drop = (line: InputLine): void => {
+		recordDroppedLine(line, stripped);
+		embedded.push(...findEmbeddedPayloads(line.text, line.number));
+	};
+
+	const close = (section: OpenSection): void => {
+		for (const line of section.trailing) {
+			drop(line);
+		}
+
+		sections.push(closeSection(section, stripped));
+	};
+
 	let open: OpenSection | null = null;
 	for (const line of readLines(text, stripped)) {
 		if (open !== null && endsSection(open, line)) {
-			sections.push(closeSection(open, stripped));
+			close(open);
 			open = null;
 		}
 
 		if (open === null) {
 			const format = detectFormat(line);
 			if (format === null) {
-				recordDroppedLine(line, stripped);
+				drop(line);
 				continue;
 			}
 
@@ -267,8 +291,8 @@ export const findSections = (
 	}
 
 	if (open !== null) {
-		sections.push(closeSection(open, stripped));
+		close(open);
 	}
 
-	return {sections, stripped: [...stripped]};
+	return {sections, embedded, stripped: [...stripped]};
 };

@@ -324,6 +324,21 @@ describe('reading a single file', () => {
 		},
 	);
 
+	it('counts each record that is read toward the limit of its file, once', async () => {
+		const payload = gzipSync(json({manifest: 'a'.repeat(400_000)})).toString('base64');
+		const data = {release: Buffer.from(payload).toString('base64')};
+		const items = [1, 2, 3].map(revision => ({...(secret('crm', revision) as Record<string, unknown>), data}));
+		const directory = await writeAndOpen('large.json', json({apiVersion: 'v1', kind: 'List', items}));
+		const {objects} = await listRecords(directory);
+		const outcomes = [];
+		for (const index of [0, 0, 1, 2, 1]) {
+			const read = await directory.store.read(objects[index]!, neverAborted);
+			outcomes.push(read.ok || read.problem.code);
+		}
+
+		expect(outcomes).toEqual([true, true, true, 'input-unreadable', true]);
+	});
+
 	it('lists a corrupt record', async () => {
 		const truncated = {
 			...(secret('crm', 9) as Record<string, unknown>),

@@ -174,6 +174,7 @@ describe('a payload in the middle of a line', () => {
 		['a CI prefix', `deploy\tRun kubectl\t2026-11-02T02:33:06.1234567Z ${outer}`],
 		['custom-columns', `NAME                        DATA\nsh.helm.release.v1.web.v1   ${outer}\n`],
 		['cat -n', `     1\tapiVersion: v1\n     2\tdata:\n     3\t  release: ${outer}\n     4\tkind: Secret\n`],
+		['a JSON log entry', JSON.stringify({message: `saved ${outer}`})],
 		['a Go map', `map[release:${outer}]`],
 	])('is found behind %s', (_title, text) => {
 		expect(getBodies(decode(text))).toEqual(getBodies(decode(outer)));
@@ -181,6 +182,10 @@ describe('a payload in the middle of a line', () => {
 
 	it('is found beside one that starts its line', () => {
 		expect(decode(`${outer}\nweb   ${outer}\n`).records).toHaveLength(2);
+	});
+
+	it('is found beside a Secret', () => {
+		expect(decode(`web   ${outer}\n${formats.yaml(payload)}`).records).toHaveLength(2);
 	});
 
 	it('is not confused with other gzip data', () => {
