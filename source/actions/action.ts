@@ -39,7 +39,7 @@ type KeyTarget<Request> =
 
 /** A key on the plan screen that plans again with one option switched. */
 export type Toggle<Request = ActionRequest> = {
-	readonly verb: 'force' | 'keep-history' | 'flux' | 'recreate';
+	readonly verb: 'force' | 'keep-history' | 'flux' | 'recreate' | 'download-chart';
 	readonly hint: string;
 	readonly label: string;
 	/** The request after switching. */

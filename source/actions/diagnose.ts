@@ -42,8 +42,8 @@ function listOptions({recommended, findings}: Triage, scope: PlanScope): readonl
 
 /** Says why an option is not planned, given the actions of those that are. */
 function findObstacle(option: Option, isRecommended: boolean, earlier: readonly string[]): string | null {
-	if (listArguments(option.request!).flags.some(([name]) => name === 'dependency-update')) {
-		return 'triage does not fetch chart dependencies; run the command with --dry-run first';
+	if (listArguments(option.request!).flags.some(([name]) => ['dependency-update', 'download-chart'].includes(name))) {
+		return 'triage does not download charts; run the command with --dry-run first';
 	}
 
 	const alike = earlier.filter(action => (action === 'upgrade') !== isQuick(option));

@@ -1,4 +1,4 @@
-/** Plan screen keys that toggle `--force-conflicts`, `--suspend` and `--recreate`. */
+/** Plan screen keys that toggle a flag. */
 import type {Toggle} from './action.ts';
 import {isFluxBlocker} from './preflight/flux.ts';
 import type {PlanBlocker} from './plan/types.ts';
@@ -42,6 +42,16 @@ export function toggleSuspend<Request extends {readonly suspend?: boolean}>(
 	const text = describeToggle('suspend', !suspend, 'suspend Flux', 'the HelmRelease is suspended first');
 	return !suspend || blockers.some(blocker => isFluxBlocker(blocker))
 		? [{verb: 'flux', request: {...request, suspend}, ...text}]
+		: [];
+}
+
+export function toggleDownloadChart<Request extends {readonly downloadChart?: boolean}>(
+	request: Request,
+	blockers: readonly PlanBlocker[],
+): ReadonlyArray<Toggle<Request>> {
+	const text = describeToggle('download-chart', false, 'download the chart', 'it must render the stored manifest');
+	return blockers.some(({remedy}) => remedy === 'download-chart')
+		? [{verb: 'download-chart', request: {...request, downloadChart: true}, ...text}]
 		: [];
 }
 

@@ -147,6 +147,8 @@ export const valuesPlaceholder = '--values=VALUES';
 export const isHelmAtLeast = (helm: HelmBinary | null, major: number, minor: number): boolean =>
 	helm !== null && (helm.major === major ? helm.minor >= minor : helm.major > major);
 
+export const canSkipSchemaValidation = (helm: HelmBinary | null): boolean => isHelmAtLeast(helm, 3, 16);
+
 type HelmUpgradeOptions = CommandTarget & {readonly operation: 'upgrade' | 'install'; readonly policy: PolicyValues};
 
 /** Never uses `--atomic`, which would remove the failed pods before we read them. Notes often contain passwords. */

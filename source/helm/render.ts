@@ -9,7 +9,7 @@ import {locateHelm} from './binary.ts';
 import {withKubeconfig, writePrivateKubeconfig} from './private-kubeconfig.ts';
 import {withWorkspace} from './workspace.ts';
 
-type LocalHelm = {
+export type LocalHelm = {
 	/** The value of `--helm`. */
 	readonly helm: string | null;
 	readonly environment: Readonly<Record<string, string | undefined>>;
@@ -114,6 +114,9 @@ const readChartArchive = async (file: string): Promise<Result<Uint8Array>> => {
 	}
 };
 
+/** Matches `oci://host:5000/web:1.2.3` and `oci://host/web@sha256:…`, but not a port alone. */
+const pinnedReferencePattern = /^oci:\/\/[^/]+\/.+:[^/]+$/u;
+
 /** A directory goes through `helm package`, so that Helm applies `.helmignore` and checks the dependencies. */
 export const fetchChart = async (
 	helm: LocalHelm,
@@ -127,17 +130,19 @@ export const fetchChart = async (
 			return readChartArchive(location);
 		}
 
-		if (local === null && (version === null || location.startsWith('.') || path.isAbsolute(location))) {
+		const isPinned = pinnedReferencePattern.test(location);
+		const isExact = isPinned || version !== null;
+		if (local === null && (!isExact || location.startsWith('.') || path.isAbsolute(location))) {
 			return fail(
 				'usage',
 				`There is no chart at ${location}.`,
-				'Check the path. A chart reference such as REPO/NAME or oci://… needs an exact --version.',
+				'Check the path. REPO/NAME needs an exact --version, and oci://… needs that, a tag or a digest.',
 			);
 		}
 
 		const command =
 			local === null
-				? ['pull', `--version=${version}`]
+				? ['pull', ...(isPinned ? [] : [`--version=${version}`])]
 				: ['package', ...(dependencyUpdate ? ['--dependency-update'] : [])];
 		const fetched = await captureHelm(helm, [...command, `--destination=${directory}`, '--', location], signal);
 		if (!fetched.ok) {

@@ -4,6 +4,7 @@ import {execa, type Result as ExecaResult} from 'execa';
 import {describeFileError} from '../shared/files.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
 import {isSupportedHelmVersion, locateHelm, parseHelmVersion, type HelmLocation} from './binary.ts';
+import {findCharts} from './find-charts.ts';
 import {
 	followLines,
 	listRunningHelmProcesses,
@@ -277,6 +278,7 @@ export const createHelmRunner = (options: HelmRunnerOptions): HelmRunner => {
 			return text.ok ? text.value : '';
 		},
 		template: async (request, signal) => templateChart(options, request, signal),
+		findCharts: async (query, signal) => findCharts(options, query, signal),
 		fetchChart: async (request, signal) => fetchChart(options, request, signal),
 	};
 };

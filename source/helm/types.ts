@@ -109,6 +109,10 @@ export type ChartRequest = {
 	readonly dependencyUpdate: boolean;
 };
 
+export type ChartLocation = 'cache' | 'repositories';
+
+export type ChartQuery = {readonly name: string; readonly version: string; readonly location: ChartLocation};
+
 /** Runs the Helm CLI. The demo simulates Helm's status transitions on the in-memory cluster instead. */
 export type HelmRunner = {
 	/**
@@ -133,6 +137,8 @@ export type HelmRunner = {
 	readonly template?: (request: TemplateRequest, signal: AbortSignal) => Promise<Result<string>>;
 	/** Returns the help text of a subcommand, or an empty string if Helm fails. */
 	readonly help?: (subcommand: string, signal: AbortSignal) => Promise<string>;
+	/** Lists the cached archives, or the `REPO/NAME` references, that may be this chart. Downloads nothing. */
+	readonly findCharts?: (query: ChartQuery, signal: AbortSignal) => Promise<Result<readonly string[]>>;
 	/** Packages or downloads a chart and returns the archive. */
 	readonly fetchChart?: (request: ChartRequest, signal: AbortSignal) => Promise<Result<Uint8Array>>;
 };

@@ -30,6 +30,7 @@ const createLazyHelmRunner = (load: () => Promise<HelmRunner>): Required<HelmRun
 		help: async (...input) => getRunner().then(async runner => runner.help!(...input)),
 		render: async (...input) => getRunner().then(async runner => runner.render!(...input)),
 		template: async (...input) => getRunner().then(async runner => runner.template!(...input)),
+		findCharts: async (...input) => getRunner().then(async runner => runner.findCharts!(...input)),
 		fetchChart: async (...input) => getRunner().then(async runner => runner.fetchChart!(...input)),
 		async *run(arguments_, signal, inputs) {
 			const runner = await getRunner();

@@ -41,6 +41,7 @@ export type UpgradeOptions = ApplyOptions & {
 	/** The user must supply the chart, so the command has a placeholder. */
 	readonly needsChart?: boolean;
 	readonly dependencyUpdate?: boolean;
+	readonly downloadChart?: boolean;
 };
 
 export type RepairArguments = CommonOptions & {
@@ -224,6 +225,7 @@ export function listArguments(request: OptionRequest): Required<Arguments> {
 		...repeatFlag('acknowledge', request.acknowledge),
 		['chart', upgrade.needsChart === true && 'CHART'],
 		['dependency-update', upgrade.dependencyUpdate],
+		['download-chart', upgrade.downloadChart],
 		['suspend', request.suspend],
 		['dry-run', request.dryRun],
 	];

@@ -14,6 +14,9 @@ export const maxChartBytes = 100 * 1024 * 1024;
 
 const encode = (content: string | Uint8Array): string => Buffer.from(content).toString('base64');
 
+export const readChartFile = (chart: ChartFiles, name: string): string =>
+	Buffer.from(chart[name] ?? '', 'base64').toString();
+
 /** `.helmignore` has already been applied. */
 const isNeeded = (name: string): boolean => name !== '.helmignore';
 

@@ -4,6 +4,7 @@ import type {PlanBlocker, Remedy} from './types.ts';
 
 const remedySentences: Readonly<Record<Remedy, string>> = {
 	'client-dead': 'If you know that the client has stopped, pass --client-dead REASON.',
+	'download-chart': 'To get the complete chart from your repositories, add --download-chart.',
 	'force-conflicts': 'Plan again with --force-conflicts to see which fields Helm would take over.',
 	'no-hooks': 'Use --no-hooks to skip hooks.',
 	suspend: 'Add --suspend to suspend it first.',

@@ -16,7 +16,14 @@ import type {Risk} from '../../triage/types.ts';
 import type {HookRun} from './hooks.ts';
 
 /** A change to the request that gets past a blocker. Each front end words it with its own flag or key. */
-export type Remedy = 'client-dead' | 'force-conflicts' | 'no-hooks' | 'suspend' | 'wait-legacy' | 'wait-ordered';
+export type Remedy =
+	| 'client-dead'
+	| 'download-chart'
+	| 'force-conflicts'
+	| 'no-hooks'
+	| 'suspend'
+	| 'wait-legacy'
+	| 'wait-ordered';
 
 /** A failed preflight check. `acknowledge` is the code that overrides it, or null if it cannot be overridden. */
 export type PlanBlocker = {

@@ -6,12 +6,14 @@ import type {UpgradePlan, UpgradeRequest} from './types.ts';
 import {definePolicyFlags, parsePolicyFlags} from '../policy-flags.ts';
 import {executeUpgrade} from './execute.ts';
 import {keepPodsFlag} from '../rollback/action.ts';
-import {toggleForceConflicts, toggleRecreate} from '../toggles.ts';
+import {toggleDownloadChart, toggleForceConflicts, toggleRecreate} from '../toggles.ts';
 import {parseAssignments} from '../../values/changes.ts';
 import {planUpgrade} from './collect.ts';
 
 const groupFlags: readonly Flag[] = [
 	defineBooleanFlag('dependency-update', "fetch the chart's dependencies"),
+	defineBooleanFlag('download-chart', 'download the chart from your repositories if subcharts are missing'),
+	defineBooleanFlag('skip-schema-validation', "do not check the values against the chart's schema"),
 	...definePolicyFlags('upgrade'),
 	keepPodsFlag,
 ];
@@ -34,6 +36,19 @@ const validateRequest = (request: UpgradeRequest): Result<UpgradeRequest> => {
 			`--version "${version}" is not an exact version.`,
 			'Pass one such as 1.2.3. A range could resolve to a chart that you did not preview.',
 		);
+	}
+
+	if (request.downloadChart === true && chart !== null) {
+		return fail(
+			'usage',
+			'--download-chart cannot be combined with --chart.',
+			'Leave it out: --chart downloads a reference by itself.',
+		);
+	}
+
+	const {resetValues = false, unset = [], valuesFrom = null} = request;
+	if (resetValues && unset.length > 0 && valuesFrom === null) {
+		return fail('usage', 'After the values are reset, there is nothing to unset.', 'Use only one of the two.');
 	}
 
 	const assignments = parseAssignments(request);
@@ -77,6 +92,9 @@ const parseUpgradeFlags = (flags: FlagValues): Result<UpgradeRequest> => {
 				keepPods: flags.isSet('keep-pods'),
 				...(flags.given('recreate') && {recreate: flags.list('recreate')}),
 				...(flags.given('adopt') && {adopt: flags.list('adopt')}),
+				...(flags.isSet('reset-values') && {resetValues: true}),
+				...(flags.isSet('download-chart') && {downloadChart: true}),
+				...(flags.isSet('skip-schema-validation') && {skipSchemaValidation: true}),
 				...(flags.isSet('apply-crds') && {applyCrds: true}),
 				flags: {...policy.value, ...(flags.given('skip-crds') && {skipCrds: flags.isSet('skip-crds')})},
 			})
@@ -90,8 +108,9 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 	examples: ['upgrade shop/web --set resources.limits.memory=1Gi --dry-run', 'upgrade shop/web --values-from 6'],
 	notes: [
 		'The chart and values start from the latest revision, even if it failed, so no flags means a retry. ' +
-			'Changes apply in this order: --values-from, --unset, --values, --set, --set-string.',
-		'Helm does not store subcharts. A chart that has them needs --chart or --dependency-update.',
+			'Changes apply in this order: --reset-values, --values-from, --unset, --values, --set, --set-string.',
+		"Helm does not store subcharts. A chart that has them is taken from Helm's cache, or needs --download-chart, " +
+			'--dependency-update or --chart.',
 		'The digest covers the chart, the values and the rendered output. Helm renders again just before it runs; ' +
 			'if anything differs, the exit code is 7.',
 	],
@@ -105,8 +124,13 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 			'text',
 			'restore the values that this revision had and the latest lacks',
 		),
+		defineBooleanFlag('reset-values', 'discard the stored values first'),
 		defineValueFlag('chart PATH|REF', 'text', 'use this chart instead of the stored one'),
-		defineValueFlag('version VERSION', 'text', 'the exact chart version; required for a reference'),
+		defineValueFlag(
+			'version VERSION',
+			'text',
+			'the exact chart version; required for a reference without a tag or digest',
+		),
 		defineBooleanFlag('install', 'install the release if it has no record; requires --chart'),
 		...definePolicyFlags('install').filter(({name}) => name === 'skip-crds'),
 		defineBooleanFlag('apply-crds', "create or update the CRDs in the chart's crds/ first"),
@@ -152,5 +176,9 @@ export const upgrade: Action<UpgradeRequest, UpgradePlan> = {
 			interruptedDetail: 'the new revision will be failed or stay pending, with no automatic recovery',
 		},
 	}),
-	toggles: (request, blockers) => [toggleForceConflicts(request, blockers), ...toggleRecreate(request, blockers)],
+	toggles: (request, blockers) => [
+		toggleForceConflicts(request, blockers),
+		...toggleRecreate(request, blockers),
+		...toggleDownloadChart(request, blockers),
+	],
 };

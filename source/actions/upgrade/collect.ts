@@ -13,7 +13,7 @@ import {findWriteBlockers} from '../preflight/permissions.ts';
 import {planAdoption} from './adoption.ts';
 import {withPendingKinds} from './crds.ts';
 import {assembleUpgradePlan} from './plan.ts';
-import {previewUpgrade} from './render.ts';
+import {previewUpgrade} from './preview.ts';
 import type {UpgradePlan, UpgradeRequest} from './types.ts';
 
 /** Helm's dry run does not notice a missing namespace. */

@@ -1,4 +1,4 @@
-import type {ChartFiles, ChartRequest, Release} from '../../helm/types.ts';
+import type {ChartFiles, Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
 import {isJsonEqual, type Mapping} from '../../shared/json.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
@@ -11,9 +11,9 @@ import {decodeValuesFile, parseValuesFile, type ValuesFile} from '../../values/f
 import {failStalePlan} from '../execute/verify.ts';
 import {findStoredRelease, type BaseApplyFacts} from '../preflight/apply-facts.ts';
 import {printYaml} from '../../shared/print-yaml.ts';
-import {listMissingSubcharts} from './subcharts.ts';
-import {readStoredChart} from '../../values/subcharts.ts';
-import {createDependencyChart, rebuildChart, stubSubcharts, unpackChart, withoutLockFiles} from '../../values/chart.ts';
+import {loadChart} from '../../values/complete-chart.ts';
+import {readStoredChart, type Subchart} from '../../values/subcharts.ts';
+import {createDependencyChart, rebuildChart, stubSubcharts, withoutLockFiles} from '../../values/chart.ts';
 import {selectReadableRevision} from '../../session/load-history.ts';
 
 const maxValuesFileBytes = 16 * 1024 * 1024;
@@ -103,7 +103,8 @@ export const resolveValues = async (
 		return files;
 	}
 
-	const values = applyValueChanges(readStoredValues(findStoredRelease(history, last)), {
+	const current = request.resetValues === true ? {} : readStoredValues(findStoredRelease(history, last));
+	const values = applyValueChanges(current, {
 		...request,
 		files: files.value.map(file => file.values),
 		restored: readStoredValues(source.value?.release ?? null),
@@ -112,32 +113,17 @@ export const resolveValues = async (
 	return edited.ok ? ok({values: edited.value, warnings: files.value.flatMap(({warnings}) => warnings)}) : edited;
 };
 
-const fetchChart = async ({helm}: Session, request: ChartRequest, signal: AbortSignal): Promise<Result<ChartFiles>> => {
-	const archive =
-		(await helm?.fetchChart?.(request, signal)) ??
-		fail('usage', 'The demo can only use the stored chart.', 'Leave out --chart and --dependency-update.');
-	return archive.ok ? unpackChart(archive.value) : archive;
-};
-
-/** Loads the whole chart into memory, so that Helm deploys the same files that it rendered. */
-export const resolveChart = async (
+/** Subcharts that are not fetched are replaced by empty charts. */
+export const loadStoredChart = async (
 	session: Session,
-	stored: Release | null,
-	request: UpgradeRequest,
+	stored: Release,
+	stubs: readonly Subchart[],
 	signal: AbortSignal,
 ): Promise<Result<ChartFiles>> => {
-	const {chart = null, version = null, dependencyUpdate = false} = request;
-	if (chart !== null) {
-		return fetchChart(session, {source: chart, version, dependencyUpdate}, signal);
-	}
-
-	const missing = listMissingSubcharts(stored!, request);
-	const wanted = readStoredChart(stored!).subcharts.filter(subchart => !missing.includes(subchart));
-	const fetched =
-		wanted.length === 0
-			? ok({})
-			: await fetchChart(session, {source: createDependencyChart(wanted), version, dependencyUpdate}, signal);
+	const wanted = readStoredChart(stored).subcharts.filter(subchart => !stubs.includes(subchart));
+	const request = {source: createDependencyChart(wanted), version: null, dependencyUpdate: true};
+	const fetched = wanted.length === 0 ? ok({}) : await loadChart(session, request, signal);
 	return fetched.ok
-		? ok({...stubSubcharts(missing), ...withoutLockFiles(fetched.value), ...rebuildChart(stored!)})
+		? ok({...stubSubcharts(stubs), ...withoutLockFiles(fetched.value), ...rebuildChart(stored)})
 		: fetched;
 };

@@ -170,6 +170,16 @@ const buildRunStep = (facts: ApplyFacts, {flags}: UpgradePreview, effect: string
 const formatChart = (release: Release | null): string =>
 	release === null ? 'none' : `${release.chart.name} ${release.chart.version}`;
 
+const describeFoundChart = (
+	{request, preview: {chartSource}}: UpgradeContext,
+	from: number | null,
+): readonly string[] =>
+	chartSource === undefined || chartSource === request.chart
+		? []
+		: [
+				`The release record lacks subcharts, so this plan uses ${chartSource}, which renders the manifest of revision ${from}.`,
+			];
+
 export const assembleUpgradePlan = (
 	context: UpgradeContext,
 	facts: ApplyFacts,
@@ -229,10 +239,14 @@ export const assembleUpgradePlan = (
 		notes:
 			release === null
 				? ['The chart was not rendered, so there is no preview.']
-				: [...preparations.flatMap(({notes}) => notes), ...buildApplyNotes(facts, objects, shared.images)],
+				: [
+						...describeFoundChart(context, from),
+						...preparations.flatMap(({notes}) => notes),
+						...buildApplyNotes(facts, objects, shared.images),
+					],
 		standardNotes: compact([
 			release !== null &&
-				`CHART is a private copy of ${request.chart ?? `the chart stored in revision ${from}`}. ` +
+				`CHART is a private copy of ${preview.chartSource ?? `the chart stored in revision ${from}`}. ` +
 					'VALUES is a private file with ' +
 					(from === null ? 'your values.' : `the values of revision ${from} and your changes.`),
 		]),

@@ -1,23 +1,25 @@
+/** Renders a revision with Helm's server-side dry run, and compares renders. */
 import {
 	compareDocuments,
 	pairDocuments,
 	resolveDocumentAddresses,
 	type AddressedDocument,
 } from '../../diff/documents.ts';
-import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
-import {parseAssignments} from '../../values/changes.ts';
-import {findStoredRelease, findStoredRevision, getOperation, type BaseApplyFacts} from '../preflight/apply-facts.ts';
-import type {Blocker} from '../plan/blocker.ts';
-import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
-import type {History} from '../../release/history/types.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
-import {noPreparation, type RenderContext, type UpgradePreview, type UpgradeRequest} from './types.ts';
-import {planCrds} from './crds.ts';
-import {deferKinds, restoreDeferredKinds} from './defer-kinds.ts';
-import {checkCanRender, checkStableRender, checkStoredManifest} from './preflight.ts';
+import {canSkipSchemaValidation, hasControlCharacters, isHelmAtLeast} from '../../helm/command.ts';
+import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
+import {listKnownKinds} from '../../manifest/address.ts';
+import {readHookDocuments} from '../../manifest/objects.ts';
 import {decodeBase64Text} from '../../redact/plain-values.ts';
-import {discardDraft, resolveChart, resolveValues} from './inputs.ts';
-import {createSecretCheck, maskQuotedSecrets} from '../../values/secrets.ts';
+import {getRollbackTarget} from '../../release/history/revisions.ts';
+import type {History} from '../../release/history/types.ts';
+import {parseReleaseJson} from '../../release/record/decode-payload.ts';
+import {fail, ok, type Result} from '../../shared/result.ts';
+import {parseAssignments} from '../../values/changes.ts';
+import {pinChartRevision, removeSalts, shiftChartClock} from '../../values/chart.ts';
+import {floatErrorPattern} from '../../values/experiment.ts';
+import {joinManifests} from '../../values/fields.ts';
+import {containsAsFloat, isInt64} from '../../values/mistakes.ts';
 import {
 	formatValuePath,
 	listLeaves,
@@ -26,23 +28,16 @@ import {
 	type Assignment,
 	type ValuePath,
 } from '../../values/paths.ts';
-import {getRollbackTarget} from '../../release/history/revisions.ts';
-import {hasControlCharacters, isHelmAtLeast} from '../../helm/command.ts';
-import {listKnownKinds} from '../../manifest/address.ts';
-import {parseReleaseJson} from '../../release/record/decode-payload.ts';
-import {pinChartRevision, removeSalts, shiftChartClock} from '../../values/chart.ts';
-import {readHookDocuments} from '../../manifest/objects.ts';
-import {blockSubchart, checkSubchartResources, checkSubchartValues, listMissingSubcharts} from './subcharts.ts';
-import {floatErrorPattern, missingTemplatePattern} from '../../values/experiment.ts';
-import {joinManifests} from '../../values/fields.ts';
-import {containsAsFloat, isInt64} from '../../values/mistakes.ts';
-import type {Subchart} from '../../values/subcharts.ts';
-import {nameMistypedValues, reviewValues} from './review-values.ts';
-import {describeSaltedHashes, hasSaltedHash, ignoreSalts} from './salted-hashes.ts';
+import {createSecretCheck, maskQuotedSecrets} from '../../values/secrets.ts';
+import type {Blocker} from '../plan/blocker.ts';
+import {findStoredRelease, findStoredRevision} from '../preflight/apply-facts.ts';
+import {deferKinds, restoreDeferredKinds} from './defer-kinds.ts';
+import {checkStoredManifest} from './preflight.ts';
+import type {RenderContext, UpgradeRequest} from './types.ts';
 
 type Rendered = {readonly release: Release; readonly flags: readonly string[]};
 
-const render = async (
+export const render = async (
 	{session, facts, signal, pendingKinds = []}: RenderContext,
 	inputs: HelmInputs,
 	flags: readonly string[],
@@ -89,7 +84,7 @@ const decodeEmbeddedBase64 = (text: string): string =>
  * renders again with those numbers as arguments. Numbers that the stored manifest prints as floats stay floats,
  * unless the user passed them with `--set`.
  */
-const renderKeepingIntegers = async (
+export const renderKeepingIntegers = async (
 	context: RenderContext,
 	inputs: HelmInputs,
 	flags: readonly string[],
@@ -135,7 +130,7 @@ const renderKeepingIntegers = async (
 };
 
 /** Test hooks are left out: an upgrade does not run them, and they often have random names. */
-const compareReleases = async (
+export const compareReleases = async (
 	{session, facts, signal}: RenderContext,
 	before: Release | null,
 	after: Release | null,
@@ -165,25 +160,27 @@ const findRenderedRevision = (history: History, number: number): number => {
 };
 
 /** Checks that the stored chart and values still produce the stored manifest. */
-const verifyStoredChart = async (
+export const verifyStoredChart = async (
 	context: RenderContext,
 	stored: Release,
 	chart: ChartFiles,
 ): Promise<readonly Blocker[]> => {
-	const {history} = context.facts;
+	const {history, helm} = context.facts;
 	const revision = findRenderedRevision(history, history.helmView.last!);
 	const isInstall = revision === 1 || findStoredRevision(history, revision)?.description === 'Install complete';
 	const inputs = {
 		chart: pinChartRevision(chart, isInstall ? 1 : revision, isInstall),
 		values: readStoredValues(stored),
 	};
-	const first = await renderKeepingIntegers(context, inputs, ['--reset-values']);
+	// The revision may have been deployed without validation.
+	const schemaFlags = canSkipSchemaValidation(helm) ? ['--skip-schema-validation'] : [];
+	const first = await renderKeepingIntegers(context, inputs, ['--reset-values', ...schemaFlags]);
 	if (!first.ok) {
 		return [
 			{
 				code: 'chart-mismatch',
 				message:
-					'The stored chart cannot be verified, because it does not render with the stored values. ' +
+					'The chart cannot be verified, because it does not render with the stored values. ' +
 					first.problem.message,
 			},
 		];
@@ -202,7 +199,7 @@ const verifyStoredChart = async (
 };
 
 /** Returns nothing if the chart does not render without salts, so that every difference counts as unstable. */
-const compareWithoutSalts = async (
+export const compareWithoutSalts = async (
 	context: RenderContext,
 	inputs: readonly [HelmInputs, HelmInputs],
 	flags: readonly string[],
@@ -212,154 +209,4 @@ const compareWithoutSalts = async (
 		render(context, removeSalts(inputs[1]), flags),
 	]);
 	return first.ok && second.ok ? compareReleases(context, second.value.release, first.value.release) : [];
-};
-
-const explainRenderError = (error: AppError, facts: BaseApplyFacts, request: UpgradeRequest): Result<never> => {
-	const hint = error.message.includes('current release manifest')
-		? `Run \`helm-triage repair ${facts.cluster.namespace}/${facts.release.name}\` to fix the stored manifest.`
-		: error.message.includes('ensure CRDs are installed')
-			? (request.applyCrds === true
-					? 'Install the CRD of that kind first'
-					: 'If the chart has the CRD in crds/, add --apply-crds. Otherwise install it first') +
-				', or correct the apiVersion.'
-			: 'Correct the values or the chart and plan again.';
-	return fail(
-		error.code,
-		`Cannot render ${facts.release.name}. ${error.message}`,
-		error.hint ?? (error.code === 'usage' ? `Nothing was changed. ${hint}` : null),
-	);
-};
-
-const createBlockedPreview = (stored: Release | null, blockers: readonly Blocker[]): Result<UpgradePreview> =>
-	ok({
-		inputs: {chart: {}, values: readStoredValues(stored)},
-		release: null,
-		flags: [],
-		blockers,
-		warnings: [],
-		ignored: [],
-		repeated: [],
-		changes: [],
-		crds: noPreparation,
-	});
-
-/** Renders the new revision twice, and a stored chart also with its stored values. The renders run concurrently. */
-const renderPreview = async (
-	context: RenderContext,
-	request: UpgradeRequest,
-	inputs: HelmInputs,
-	stubs: readonly Subchart[],
-): Promise<Result<UpgradePreview>> => {
-	const {session, facts} = context;
-	const stored = findStoredRelease(facts.history, facts.history.helmView.last);
-	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
-	const flags = getOperation(facts) === 'upgrade' ? ['--reset-values'] : stored === null ? [] : ['--replace'];
-	const shifted = {...inputs, chart: shiftChartClock(inputs.chart)};
-	const [first, second, mismatches] = await Promise.all([
-		renderKeepingIntegers(context, inputs, flags, request),
-		renderKeepingIntegers(context, shifted, flags, request),
-		usesStoredChart ? verifyStoredChart(context, stored, inputs.chart) : [],
-	]);
-	if (
-		stubs.length > 0 &&
-		(mismatches.length > 0 || (!first.ok && missingTemplatePattern.test(first.problem.message)))
-	) {
-		return createBlockedPreview(
-			stored,
-			stubs.map(subchart => blockSubchart(subchart, 'The chart does not render the same without its subcharts.')),
-		);
-	}
-
-	if (!first.ok) {
-		return explainRenderError(nameMistypedValues(first.problem, inputs, stored), facts, request);
-	}
-
-	// A chart may reject the shifted clock, for example when it checks an expiry date.
-	const repeat = second.ok ? second : await render(context, inputs, first.value.flags);
-	if (!repeat.ok) {
-		return explainRenderError(repeat.problem, facts, request);
-	}
-
-	const {release} = first.value;
-	if (
-		typeof request.version === 'string' &&
-		request.version.replace(/^v/u, '') !== release.chart.version?.replace(/^v/u, '')
-	) {
-		return fail(
-			'usage',
-			`--version is ${request.version}, but the chart has version ${release.chart.version}.`,
-			'Correct --chart or --version.',
-		);
-	}
-
-	if (request.edit === true) {
-		discardDraft(session);
-	}
-
-	const repeated = await compareReleases(context, repeat.value.release, release);
-	const unsalted = hasSaltedHash(repeated)
-		? await compareWithoutSalts(context, [inputs, second.ok ? shifted : inputs], first.value.flags)
-		: [];
-	const unstable = ignoreSalts(repeated, unsalted);
-	const review = await reviewValues(context, release, usesStoredChart ? undefined : inputs.chart);
-	return ok({
-		...first.value,
-		crds: noPreparation,
-		inputs,
-		repeated,
-		...review,
-		warnings: [...review.warnings, ...describeSaltedHashes(repeated, unstable)],
-		blockers: [...mismatches, ...checkStableRender(unstable, getOperation(facts) === 'install')],
-		changes: await compareReleases(context, stored, release),
-	});
-};
-
-/** Resolves the values and the chart, and renders them unless something rules that out. */
-export const previewUpgrade = async (
-	context: RenderContext,
-	request: UpgradeRequest,
-): Promise<Result<UpgradePreview>> => {
-	const {session, facts, signal} = context;
-	const stored = findStoredRelease(facts.history, facts.history.helmView.last);
-	const usesStoredChart = stored !== null && (request.chart ?? null) === null;
-	const missing = usesStoredChart ? listMissingSubcharts(stored, request) : [];
-	const blockers = [
-		...checkCanRender(facts),
-		...(missing.length === 0 ? [] : checkSubchartResources(missing, await compareReleases(context, stored, null))),
-	];
-	if (blockers.length > 0) {
-		return createBlockedPreview(stored, blockers);
-	}
-
-	const resolved = await resolveValues(session, facts, request, signal);
-	if (!resolved.ok) {
-		return resolved;
-	}
-
-	const {values, warnings} = resolved.value;
-	session.redactor.learnJson(values);
-	const subcharts = usesStoredChart ? checkSubchartValues(stored, missing, values) : {blockers: [], warnings: []};
-	if (subcharts.blockers.length > 0) {
-		return createBlockedPreview(stored, subcharts.blockers);
-	}
-
-	const chart = await resolveChart(session, stored, request, signal);
-	if (!chart.ok) {
-		return chart;
-	}
-
-	const inputs = {chart: chart.value, values};
-	const crds = await planCrds(context, request, inputs, missing);
-	if (!crds.ok || (crds.value.objects.length === 0 && crds.value.blockers.length > 0)) {
-		return crds.ok ? createBlockedPreview(stored, crds.value.blockers) : crds;
-	}
-
-	const preview = await renderPreview({...context, pendingKinds: crds.value.kinds}, request, inputs, missing);
-	return preview.ok
-		? ok({
-				...preview.value,
-				crds: crds.value,
-				warnings: [...warnings, ...subcharts.warnings, ...preview.value.warnings],
-			})
-		: preview;
 };

@@ -1,7 +1,7 @@
-import {Buffer} from 'node:buffer';
-import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
+import type {HelmInputs, Release} from '../../helm/types.ts';
 import {capitalize} from '../../shared/format.ts';
 import type {AppError} from '../../shared/result.ts';
+import {readChartFile} from '../../values/chart.ts';
 import {checkValues} from '../../values/collect.ts';
 import {limitRenderTime} from '../../values/experiment.ts';
 import {parseValuesFile} from '../../values/file.ts';
@@ -10,11 +10,11 @@ import {explainTypeError, findValueMistakes} from '../../values/mistakes.ts';
 import {formatValuePath, listChangedPaths, overlaps, type ValuePath} from '../../values/paths.ts';
 import {createValuesSubject} from '../../values/revisions.ts';
 import {findStoredRelease} from '../preflight/apply-facts.ts';
-import type {RenderContext, UpgradePreview} from './types.ts';
+import type {RenderContext, SelectedChart, UpgradePreview} from './types.ts';
 
 /** Puts the key of a value with the wrong type before Go's error. */
 export const nameMistypedValues = (error: AppError, {chart, values}: HelmInputs, stored: Release | null): AppError => {
-	const defaults = parseValuesFile(Buffer.from(chart['values.yaml'] ?? '', 'base64').toString(), 'values.yaml', 4);
+	const defaults = parseValuesFile(readChartFile(chart, 'values.yaml'), 'values.yaml', 4);
 	const changed = listChangedPaths(stored?.config ?? {}, values);
 	const isChanged = (path: ValuePath): boolean =>
 		changed.length === 0 || changed.some(other => overlaps(path, other));
@@ -29,12 +29,12 @@ export const nameMistypedValues = (error: AppError, {chart, values}: HelmInputs,
 export const reviewValues = async (
 	{session, facts: {history}, signal}: RenderContext,
 	release: Release,
-	chart?: ChartFiles,
+	{files, origin}: SelectedChart,
 ): Promise<Pick<UpgradePreview, 'ignored' | 'warnings'>> => {
-	const subject = {...createValuesSubject(history, release), ...(chart && {chart})};
+	const subject = {...createValuesSubject(history, release), ...(origin !== 'record' && {chart: files})};
 	const changed = listChangedPaths(findStoredRelease(history, history.helmView.last)?.config ?? {}, release.config);
 	const isRelevant = ({path}: {readonly path: ValuePath}): boolean =>
-		chart !== undefined || changed.some(other => overlaps(path, other));
+		origin === 'user' || changed.some(other => overlaps(path, other));
 	const check = findSuspects(subject).some(suspect => isRelevant(suspect))
 		? await checkValues(session, subject, limitRenderTime(signal))
 		: {ignored: [], notChecked: []};

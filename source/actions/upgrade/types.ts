@@ -1,5 +1,5 @@
 import type {Blocker} from '../plan/blocker.ts';
-import type {HelmInputs, Release} from '../../helm/types.ts';
+import type {ChartFiles, HelmInputs, Release} from '../../helm/types.ts';
 import type {Mapping} from '../../shared/json.ts';
 import type {ObjectDiff} from '../../diff/types.ts';
 import type {ApplyOptions, Plan, PlannedValue} from '../plan/types.ts';
@@ -7,6 +7,7 @@ import type {Policy} from '../../config/policy.ts';
 import type {ServedKind} from '../../kubernetes/types.ts';
 import type {CachedSession} from '../../session/types.ts';
 import type {BaseApplyFacts} from '../preflight/apply-facts.ts';
+import type {Subchart} from '../../values/subcharts.ts';
 
 export type RenderContext = {
 	readonly session: CachedSession;
@@ -16,6 +17,17 @@ export type RenderContext = {
 	readonly pendingKinds?: readonly ServedKind[];
 };
 
+/** The whole chart is kept in memory, so that Helm deploys the same files that it rendered. */
+export type SelectedChart = {
+	readonly files: ChartFiles;
+	/** `search` is a complete copy of the stored chart, already verified against the stored manifest. */
+	readonly origin: 'record' | 'search' | 'user';
+	/** Its path or reference, unless it is from the record. */
+	readonly source?: string;
+	/** The subcharts that are empty in `files`. */
+	readonly stubs?: readonly Subchart[];
+};
+
 export type UpgradeRequest = ApplyOptions & {
 	readonly kind: 'upgrade';
 	readonly set?: readonly string[];
@@ -23,6 +35,8 @@ export type UpgradeRequest = ApplyOptions & {
 	readonly unset?: readonly string[];
 	readonly valueFiles?: readonly string[];
 	readonly valuesFrom?: number | null;
+	/** Starts from no values instead of those of the latest revision. */
+	readonly resetValues?: boolean;
 	/** Opens the values in the user's editor. */
 	readonly edit?: boolean;
 	/** The result of all of the above, once known, and the latest revision at that time. */
@@ -31,6 +45,9 @@ export type UpgradeRequest = ApplyOptions & {
 	readonly chart?: string | null;
 	readonly version?: string | null;
 	readonly dependencyUpdate?: boolean;
+	/** Allows a download from the configured repositories if the stored chart lacks subcharts. */
+	readonly downloadChart?: boolean;
+	readonly skipSchemaValidation?: boolean;
 	readonly install?: boolean;
 	/** Applies the CRDs in the chart's `crds/` first. */
 	readonly applyCrds?: boolean;
@@ -50,6 +67,7 @@ export const noPreparation: Preparation = {steps: [], objects: [], blockers: [],
 /** What rendering the chart showed. */
 export type UpgradePreview = {
 	readonly inputs: HelmInputs;
+	readonly chartSource?: string | undefined;
 	/** Null if a blocker prevented rendering. */
 	readonly release: Release | null;
 	/** The flags that affect rendering. */

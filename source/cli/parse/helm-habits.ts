@@ -14,7 +14,6 @@ const flagHints: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 	upgrade: {
 		'--reuse-values': keepsValues,
 		'--reset-then-reuse-values': keepsValues,
-		'--reset-values': 'Pass --unset KEY for each value that should return to the chart default.',
 		'--atomic': rollsBackByPlan,
 		'--rollback-on-failure': rollsBackByPlan,
 	},

@@ -22,7 +22,7 @@ const listFlags = (command: string, major: number): readonly string[] =>
 				'wait-for-jobs',
 				'cleanup-on-fail',
 				...(major >= 4 ? ['server-side', 'force-conflicts'] : []),
-				...(command === 'upgrade' ? ['values', 'reset-values', 'hide-notes'] : []),
+				...(command === 'upgrade' ? ['values', 'reset-values', 'skip-schema-validation', 'hide-notes'] : []),
 			];
 
 /** Rejects a command that was built for another operation or Helm version. */

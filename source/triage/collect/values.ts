@@ -1,10 +1,11 @@
-import type {Release} from '../../helm/types.ts';
+import type {ChartLocation, Release} from '../../helm/types.ts';
 import {getRevisionByNumber} from '../../release/history/revisions.ts';
 import type {CachedSession} from '../../session/types.ts';
 import {lookupField} from '../../shared/field-path.ts';
 import type {Mapping} from '../../shared/json.ts';
 import {applyValueChanges} from '../../values/changes.ts';
 import {checkValues} from '../../values/collect.ts';
+import {listChartCopies} from '../../values/complete-chart.ts';
 import {createExperiment, limitRenderTime, type Experiment, type Outcome} from '../../values/experiment.ts';
 import type {RenderedChange} from '../../values/fields.ts';
 import type {ValuesSubject} from '../../values/ignored.ts';
@@ -89,6 +90,22 @@ async function traceChangedValues(
 	);
 }
 
+/** The plan of the upgrade verifies the chart. */
+async function locateChart(
+	session: CachedSession,
+	release: Release,
+	signal: AbortSignal,
+): Promise<ChartLocation | undefined> {
+	for (const location of ['cache', 'repositories'] as const) {
+		const sources = await listChartCopies(session, release, location, signal);
+		if (sources.ok && sources.value.length > 0) {
+			return location;
+		}
+	}
+
+	return undefined;
+}
+
 /** Renders to confirm suspect values, to try the suggested fixes, and to trace blamed fields whose value is unknown. */
 export async function collectRenderedValues(
 	session: CachedSession,
@@ -108,9 +125,21 @@ export async function collectRenderedValues(
 		({changes: [change] = []}) => change?.valuePath === null && change.revision === subject.release.version,
 	);
 	const options = [...findings.flatMap(finding => finding.options), ...listCorrections(facts, check.ignored)];
-	const [{trials, notChecked}, fieldsByKey] = await Promise.all([
+	const needsSubcharts =
+		readStoredChart(subject.release).subcharts.length > 0 &&
+		options.some(({id, request}) => id === 'upgrade' || request?.action === 'upgrade');
+	const [{trials, notChecked}, fieldsByKey, chartLocation] = await Promise.all([
 		tryFixes(experiment, facts, subject.release, options),
 		hasComputedField ? traceChangedValues(experiment, subject) : new Map<string, never>(),
+		needsSubcharts ? locateChart(session, subject.release, limitRenderTime(parentSignal)) : undefined,
 	]);
-	return {values: {ignored: check.ignored, notChecked: [...check.notChecked, ...notChecked], trials, fieldsByKey}};
+	return {
+		values: {
+			ignored: check.ignored,
+			notChecked: [...check.notChecked, ...notChecked],
+			trials,
+			fieldsByKey,
+			chartLocation,
+		},
+	};
 }

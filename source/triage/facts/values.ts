@@ -1,3 +1,4 @@
+import type {ChartLocation} from '../../helm/types.ts';
 import type {ValuesCheck} from '../../values/collect.ts';
 import type {Outcome} from '../../values/experiment.ts';
 import type {RenderedChange} from '../../values/fields.ts';
@@ -7,6 +8,8 @@ type RenderedValues = ValuesCheck & {
 	readonly fieldsByKey: ReadonlyMap<string, readonly RenderedChange[]>;
 	/** What the suggested upgrades would change, by their space-separated value flags. */
 	readonly trials: ReadonlyMap<string, Outcome>;
+	/** Where Helm has a chart with the release's name and version. Searched only if an upgrade may need subcharts. */
+	readonly chartLocation?: ChartLocation | undefined;
 };
 
 /** Absent until the chart has been rendered. The detectors then use the static check. */

@@ -44,12 +44,19 @@ function listNeededSubcharts(release: Release, changes: readonly ValueChange[]):
 }
 
 /** Says why the chart in the release record cannot be used, or returns null if it can. */
-function explainMissingChart(release: Release, needed = listNeededSubcharts(release, [])): string | null {
+function explainMissingChart(
+	{values}: Facts,
+	release: Release,
+	needed = listNeededSubcharts(release, []),
+): string | null {
 	if (release.manifest.includes('helm.sh/depends-on/resource-groups')) {
 		return 'the stored one has sequencing annotations that no released Helm can apply';
 	}
 
-	if (needed.some(({isLocked, repository}) => !isLocked || repository === null)) {
+	if (
+		values?.chartLocation === undefined &&
+		needed.some(({isLocked, repository}) => !isLocked || repository === null)
+	) {
 		return 'Helm does not store subcharts';
 	}
 
@@ -71,7 +78,7 @@ const hasUpgradableRevision = (facts: Facts): boolean =>
 	findBlockingRecord(facts.history) === null;
 
 export const canUpgradeFromRecord = (facts: Facts): boolean =>
-	hasUpgradableRevision(facts) && explainMissingChart(getLatestRelease(facts)!) === null;
+	hasUpgradableRevision(facts) && explainMissingChart(facts, getLatestRelease(facts)!) === null;
 
 type UpgradeInput = UpgradeOptions & {
 	readonly effect: string;
@@ -93,12 +100,15 @@ export function offerUpgrade(
 	const release = getLatestRelease(facts);
 	const isUpgradable = hasUpgradableRevision(facts);
 	const needed = release === null ? [] : listNeededSubcharts(release, values);
-	const missingChart = whyChart ?? (release === null ? null : explainMissingChart(release, needed));
+	const missingChart = whyChart ?? (release === null ? null : explainMissingChart(facts, release, needed));
+	const needsSubcharts = missingChart === null && needed.length > 0;
+	const location = facts.values?.chartLocation;
 	const {request, ...suggested} = buildTriageCommand(facts, {
 		action: 'upgrade',
 		...options,
 		needsChart: missingChart !== null,
-		dependencyUpdate: missingChart === null && needed.length > 0,
+		dependencyUpdate: needsSubcharts && location === undefined,
+		...(needsSubcharts && location === 'repositories' && {downloadChart: true}),
 	});
 	const option = {...buildUpgradeOption(effect), title, ...(request && !isIncomplete && {request})};
 	const trial = findTrial(facts, values);

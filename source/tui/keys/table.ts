@@ -98,6 +98,7 @@ export const keyTable = {
 	run: defineWriteKey(['r'], 'run the plan (asks for the release name)', 'run'),
 	force: defineWriteKey(['F'], 'replan, taking ownership of conflicting fields', 'force conflicts'),
 	recreate: defineWriteKey(['+'], 'replan, recreating resources with an immutable change', 'delete and recreate'),
+	'download-chart': definePlanKey(['ctrl-g'], 'replan with the chart from your repositories', 'download the chart'),
 	'skip-watch': definePlanKey(['S'], 'stop watching the release records', 'stop watching'),
 	'client-dead': definePlanKey(['K'], 'confirm that the Helm client is dead', 'client is dead'),
 
