@@ -3,7 +3,6 @@ import {parseLogLine} from '../kubernetes/log-lines.ts';
 import {findConditionWithStatus} from '../kubernetes/object-fields.ts';
 import type {ObjectName} from '../kubernetes/resource-name.ts';
 import type {Cluster} from '../kubernetes/types.ts';
-import {parseResourceAddress} from '../manifest/address.ts';
 import type {ReadFailure} from '../session/read-errors.ts';
 import type {Session} from '../session/types.ts';
 import {isApiObject, type JsonValue} from '../shared/json.ts';
@@ -41,7 +40,7 @@ function registerSecrets(redactor: Session['redactor'], live: JsonValue, {pods, 
 	}
 
 	for (const {object, message} of events) {
-		redactor.keep(parseResourceAddress(object).name);
+		redactor.keep(object.name);
 		redactor.learnJson({message});
 	}
 }

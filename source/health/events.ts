@@ -1,5 +1,4 @@
 import {getIntegerField} from '../kubernetes/object-fields.ts';
-import {formatResourceAddress} from '../manifest/address.ts';
 import {normalizeStatusMessage} from '../shared/format.ts';
 import {
 	getNonEmptyStringField,
@@ -45,10 +44,9 @@ export const parseEvent = (event: ApiObject): EventRecord => {
 		kind: getStringField(involvedObject, 'kind') ?? '',
 		namespace: getNonEmptyStringField(involvedObject, 'namespace'),
 		name: getStringField(involvedObject, 'name') ?? '',
-		uid: getNonEmptyStringField(involvedObject, 'uid'),
 	};
 	return {
-		object: formatResourceAddress({...target, apiVersion: getStringField(involvedObject, 'apiVersion') ?? ''}),
+		object: {...target, apiVersion: getStringField(involvedObject, 'apiVersion') ?? ''},
 		reason: getStringField(event, 'reason') ?? '',
 		message: normalizeStatusMessage(getStringField(event, 'note') ?? getStringField(event, 'message')),
 		count: Math.max(
@@ -57,7 +55,7 @@ export const parseEvent = (event: ApiObject): EventRecord => {
 			getIntegerField(event, 'count') ?? getIntegerField(event, 'deprecatedCount') ?? 0,
 		),
 		...getLatestEventTime(event),
-		about: target,
+		about: {...target, uid: getNonEmptyStringField(involvedObject, 'uid')},
 		container:
 			/^spec\.[A-Za-z]*ontainers\{([^}]*)\}$/u.exec(getStringField(involvedObject, 'fieldPath') ?? '')?.[1] ??
 			null,

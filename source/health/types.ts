@@ -1,3 +1,4 @@
+import type {ObjectName} from '../kubernetes/resource-name.ts';
 import type {ApiObject} from '../shared/json.ts';
 
 /** Resource health, modeled on kstatus. `unknown` means that the resource reports too little to decide. */
@@ -34,8 +35,7 @@ export type PodHealth = {
 
 /** A warning event for a resource or one of its pods. Duplicates are merged and their counts summed. */
 export type WarningEvent = {
-	/** The address of the involved resource, such as `Pod/NAMESPACE/NAME`. */
-	readonly object: string;
+	readonly object: ObjectName;
 	readonly reason: string;
 	readonly message: string;
 	readonly count: number;

@@ -174,7 +174,7 @@ describe('inspectHealth', () => {
 			podCount: 2,
 			events: [
 				{
-					object: 'Pod/shop/web-new-bn6g9',
+					object: {apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web-new-bn6g9'},
 					reason: 'BackOff',
 					message: 'Back-off restarting failed container',
 					count: 1,

@@ -238,7 +238,7 @@ describe('other workloads', () => {
 			status: 'failed',
 			reason: wording('registry.example.test/web:1.8.0'),
 			pods: [{name: 'web-1', status: 'failed'}],
-			events: [{object: 'Pod/shop/web-1', reason: 'Failed'}],
+			events: [{object: {apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web-1'}, reason: 'Failed'}],
 		});
 	});
 });

@@ -30,7 +30,7 @@ describe('warning events', () => {
 			]),
 		).toEqual([
 			{
-				object: 'Pod/shop/web-1',
+				object: {apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web-1'},
 				about: {kind: 'Pod', namespace: 'shop', name: 'web-1', uid: 'uid-Pod'},
 				container: 'web',
 				reason: 'Unhealthy',
@@ -51,7 +51,7 @@ describe('warning events', () => {
 			]),
 		).toMatchObject([
 			{
-				object: 'Pod/shop/web-1',
+				object: {apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web-1'},
 				message: '0/2 nodes are available',
 				count: 5,
 				time: '2026-11-02T03:05:00.123456Z',
@@ -74,7 +74,7 @@ describe('warning events', () => {
 	it('tolerates missing fields', () => {
 		expect(parseWarningEvents([{type: 'Warning'}])).toEqual([
 			{
-				object: '/',
+				object: {apiVersion: '', kind: '', namespace: null, name: ''},
 				about: {kind: '', namespace: null, name: '', uid: null},
 				container: null,
 				reason: '',
@@ -106,7 +106,13 @@ describe('warning events', () => {
 				lastTimestamp: at(seconds),
 			});
 		expect(parseAndMerge(backOff('web-1', 'uid-1', 3, 10), backOff('web-2', 'uid-2', 4, 30))).toEqual([
-			{object: 'Pod/shop/web-2', reason: 'BackOff', message: wording(), count: 7, time: at(30)},
+			{
+				object: {apiVersion: 'v1', kind: 'Pod', namespace: 'shop', name: 'web-2'},
+				reason: 'BackOff',
+				message: wording(),
+				count: 7,
+				time: at(30),
+			},
 		]);
 	});
 
@@ -122,7 +128,9 @@ describe('warning events', () => {
 		);
 		expect(
 			parseAndMerge(createFailedCreateEvent('bn6g9'), createFailedCreateEvent('x2k4q'), combined),
-		).toMatchObject([{object: 'ReplicaSet.apps/shop/web-7b6d89978', count: 11}]);
+		).toMatchObject([
+			{object: {apiVersion: 'apps/v1', kind: 'ReplicaSet', namespace: 'shop', name: 'web-7b6d89978'}, count: 11},
+		]);
 	});
 
 	it('keeps different events separate', () => {

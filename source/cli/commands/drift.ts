@@ -5,6 +5,7 @@ import {hasDrifted} from '../../drift/object-state.ts';
 import {createDriftRedactors} from '../../drift/redact.ts';
 import type {ApplyOutcome, DriftField, DriftReport, IgnoreRuleUsage, ObjectDrift} from '../../drift/types.ts';
 import type {Health} from '../../health/types.ts';
+import {formatResourceAddress} from '../../manifest/address.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {defineBooleanFlag} from '../../shared/flags.ts';
 import {formatCount} from '../../shared/format.ts';
@@ -107,7 +108,7 @@ const serializeHealth = ({status, reason, pods, events, log}: Health, output: Ou
 		reason: output.text(pod.reason),
 	})),
 	events: events.map(event => ({
-		object: output.text(event.object),
+		object: output.text(formatResourceAddress(event.object)),
 		reason: output.text(event.reason),
 		message: output.text(event.message),
 		count: event.count,

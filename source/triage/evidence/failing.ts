@@ -125,7 +125,7 @@ const listWarnings = (facts: Facts): readonly Failure[] =>
 	listLiveResources(facts).flatMap(resource =>
 		(resource.health?.events ?? [])
 			// The events of a workload include those of its pods, which say nothing new once the pods work.
-			.filter(({object}) => object === resource.address || !isWorking(facts, resource))
+			.filter(({object}) => isSameResource(object, resource) || !isWorking(facts, resource))
 			.filter(({reason, time}) => {
 				const at = parseTimestamp(time);
 				const isPast =
