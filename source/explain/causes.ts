@@ -3,7 +3,7 @@ import {causeCatalog} from './catalog/causes.ts';
 import {webhookCauses} from './catalog/causes/admission.ts';
 import type {CauseEntry} from './catalog/types.ts';
 import {extractInnermostError} from './error-text.ts';
-import type {ExplainFinding} from './types.ts';
+import type {Confidence, ExplainFinding} from './types.ts';
 
 /** A diagnosis that is more specific than the runbook rule of an error, and replaces its advice. */
 export type ErrorCause = Omit<CauseEntry, 'label'> & {
@@ -48,8 +48,24 @@ const findRepeatedName = (text: string): string | undefined =>
 			),
 		)[0] ?? /duplicate entries for key \[name="(?<name>[\w\-.]+)"/u.exec(text)?.groups?.['name'];
 
+/** The parts of a resource's ownership annotations that differ from the release that Helm was deploying. */
+export const parseReportedOwner = (text: string): {readonly name?: string; readonly namespace?: string} =>
+	Object.fromEntries(
+		normalizeMessage(text)
+			.matchAll(/release-(name|namespace)" must equal "[^"]*": ?current value is "([^"]+)"/gu)
+			.map(([, key, value]) => [key!, value!]),
+	);
+
 /** Returns null if the runbook rule is already the best description of the error. */
-export function findErrorCause({row, clause}: Pick<ExplainFinding, 'row' | 'clause'>): ErrorCause | null {
+export function findErrorCause({
+	row,
+	clause,
+	toolResource,
+}: Pick<ExplainFinding, 'row' | 'clause' | 'toolResource'>): ErrorCause | null {
+	if (toolResource !== undefined) {
+		return getErrorCause('release-not-in-state');
+	}
+
 	const message = normalizeMessage(clause);
 	const isAdmission = row === 'cluster-blocks' && admissionPattern.test(message);
 	const cause = knownCauses.find(
@@ -58,6 +74,12 @@ export function findErrorCause({row, clause}: Pick<ExplainFinding, 'row' | 'clau
 	);
 	if (cause === undefined) {
 		return null;
+	}
+
+	const {name, namespace} = cause.code === 'owned-by-another-release' ? parseReportedOwner(message) : {};
+	if (name !== undefined || namespace !== undefined) {
+		const subject = (name ?? 'the same name') + (namespace === undefined ? '' : ` in namespace ${namespace}`);
+		return {...cause, subject, title: `${cause.title}: ${subject}`};
 	}
 
 	const [, parent, key] = /at <\$?\.Values\.([\w.]+?)\.(\w+)[\w.]*>: can't evaluate field \2 /u.exec(message) ?? [];
@@ -96,3 +118,9 @@ export function describeFinding(finding: ExplainFinding, redact: (text: string) 
 			: `Unrecognized error for ${formatResourceAddress(finding.object)}`;
 	return {...getErrorCause('not-recognized'), title: `${subject}: ${error}`};
 }
+
+/** The confidence in what `describeFinding` says, which can be less than that in the rule. */
+export const getCauseConfidence = (finding: ExplainFinding): Confidence =>
+	finding.confidence === 'certain' && findErrorCause(finding)?.isGeneral === true ? 'likely' : finding.confidence;
+
+export const summarizeCause = ({title, meaning, fix}: ErrorCause): string => `${title}. ${meaning} ${fix}.`;

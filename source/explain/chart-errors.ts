@@ -1,9 +1,11 @@
+import {argoErrors, argoStepErrors, type LinePattern} from './argo-errors.ts';
 import type {ErrorCause} from './causes.ts';
 
 const meaning = 'Helm stopped before it changed the release.';
 
 /** The first match wins. */
-const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
+const chartErrors: readonly LinePattern[] = [
+	...argoErrors,
 	{
 		code: 'chart-dependency-missing',
 		pattern:
@@ -18,7 +20,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 			/(?:FetchReference|\.tgz|index\.yaml|\/v2\/\S+\/(?:manifests|tags)\/).*(?:credential not found|\b40[13]\b|[uU]nauthorized|denied)|(?:Error|FAILED): (?:failed to authorize|pull access denied)/u,
 		title: 'The chart repository denied access',
 		meaning,
-		fix: 'Check the chart reference, and log in with helm registry login or helm repo add --username',
+		fix: 'Check that the repository still has this URL, and log in with helm registry login or helm repo add --username',
 	},
 	{
 		code: 'chart-repository-unreachable',
@@ -38,7 +40,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 	{
 		code: 'chart-unavailable',
 		pattern:
-			/failed to download "|FAILED: failed to (?:download|fetch)|no cached repo found|chart "[^"]+" .*not found in|: (?:repo \S+|path "[^"]+") not found|not a valid chart repository|"FetchReference"|[uU]nable to locate any tags in provided repository|could not locate a version matching|non-absolute URLs should be in form|no chart (?:name|version) found|(?:Error|FAILED): [\w-]+\.[\w.:-]+\/\S+:[\w.+-]+: not found/u,
+			/failed to download "|FAILED: failed to (?:download|fetch)|no cached repo found|chart ["'][^"']+["'] .*not found in|: (?:repo \S+|path "[^"]+") not found|not a valid chart repository|"FetchReference"|[uU]nable to locate any tags in provided repository|could not locate a version matching|non-absolute URLs should be in form|no chart (?:name|version) found|(?:Error|FAILED): [\w-]+\.[\w.:-]+\/\S+:[\w.+-]+: not found/u,
 		title: 'Helm cannot find or download the chart',
 		meaning,
 		fix: 'Run helm repo update, then check the chart name or path, its version and access to the repository',
@@ -75,9 +77,23 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 		fix: 'Check helm plugin list for the user and Helm version that run the command',
 	},
 	{
+		code: 'plugin-unverified',
+		pattern: /plugin source does not support verification|plugin verification failed/u,
+		title: 'Helm cannot verify the plugin',
+		meaning: 'Helm 4 checks the signature of a plugin before it installs it.',
+		fix: 'Install a signed archive with its .prov file and key, or pass --verify=false if you trust the source',
+	},
+	{
+		code: 'command-line',
+		pattern: /Error: unknown (?:shorthand )?flag/u,
+		title: 'This Helm does not know a flag',
+		meaning: 'The flag is misspelled, or belongs to another version of Helm. Nothing changed.',
+		fix: 'Run helm version with the same binary, and compare the command with its --help',
+	},
+	{
 		code: 'command-line',
 		pattern:
-			/"helm [a-z ]+" (?:requires|accepts) |unknown command \S+ for "helm|Error: (?:unknown (?:shorthand )?flag|flag needs an argument|invalid argument .* flag)|must either provide a name or|expected at most two arguments|cannot set --(?:generate-name|name-template) and|system reserved label|secrets requires a dry-run|description must be \d+ characters|invalid label value: |unknown post-render strategy|could not convert revision|[rR]elease name is invalid|invalid release name/u,
+			/"helm [a-z ]+" (?:requires|accepts) |unknown command \S+ for "helm|Error: (?:flag needs an argument|invalid argument .* flag)|must either provide a name or|expected at most two arguments|cannot set --(?:generate-name|name-template) and|system reserved label|secrets requires a dry-run|description must be \d+ characters|invalid label value: |unknown post-render strategy|could not convert revision|[rR]elease name is invalid|invalid release name/u,
 		title: 'The Helm command line is wrong',
 		meaning: 'Helm rejected its arguments, so nothing changed.',
 		fix: 'Correct the command; in a pipeline, look for an empty or unquoted variable',
@@ -97,30 +113,7 @@ const chartErrors: ReadonlyArray<ErrorCause & {readonly pattern: RegExp}> = [
 			'The file is not encrypted with SOPS (no metadata), was edited without it, or its key is not available. Helm did not run.',
 		fix: 'Try sops --decrypt on the file; encrypt a plain file, or pass it as ordinary values',
 	},
-	{
-		code: 'argo-diff-failed',
-		pattern:
-			/[fF]ailed to compare desired state to live state|pre-diff normalization|error calculating structured merge diff/u,
-		title: 'Argo CD cannot compare a resource with its live state',
-		meaning:
-			'Nothing was applied. If a field is "not declared in schema", Argo CD is older than the cluster or the CRD, and the chart is not at fault.',
-		fix: 'Update Argo CD or hard-refresh the Application; ServerSideDiff=true lets the API server compare instead',
-	},
-	{
-		code: 'argo-dependency-failed',
-		pattern: /`helm (?:dependency build|pull|repo add)[^`]*` failed/u,
-		title: 'Argo CD failed or timed out fetching the chart or its dependencies',
-		meaning: 'Nothing was applied. Argo CD caches this error, so it can outlast its cause.',
-		fix: 'Check that argocd-repo-server reaches the repositories within ARGOCD_EXEC_TIMEOUT, then hard-refresh the Application',
-	},
-	{
-		code: 'argo-render-timeout',
-		pattern:
-			/(?:ComparisonError|failed to generate manifest|Manifest generation error).*(?:DeadlineExceeded|failed timeout after)/u,
-		title: 'Argo CD timed out generating the manifests',
-		meaning: 'This is not a Helm wait, and nothing was applied.',
-		fix: 'Check the load and logs of argocd-repo-server, or raise its timeouts, then hard-refresh the Application',
-	},
+	...argoStepErrors,
 	{
 		code: 'helmfile-needs',
 		pattern: /depend\(s\) on an undefined release|depends on \S+ which does not match the selectors/u,

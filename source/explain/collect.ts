@@ -5,8 +5,8 @@ import type {LocalSession} from '../session/decode-file.ts';
 import {createProgressStep, type AsyncTask} from '../shared/progress.ts';
 import {decodeTextFile} from '../shared/read-input.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
-import {explainLogIncrementally, type ExplainedLog} from './explain-log.ts';
-import {explainUnrecognized} from './fallbacks.ts';
+import {explainLogIncrementally} from './explain-log.ts';
+import {explainRemainder, type ExplainedLog} from './line-errors.ts';
 
 /**
  * A Secret validation error prints the value after the field name, unless the API server gives one of its standard
@@ -144,8 +144,8 @@ export async function* explainLogFile(
 	for (let sliceStart = performance.now(); ;) {
 		const step = steps.next();
 		if (step.done === true) {
-			const explained = {...step.value, ...(step.value.findings.length === 0 && explainUnrecognized(text.value))};
-			const quotesLog = explained.findings.length > 0 || explained.errorLine !== undefined;
+			const explained = {...step.value, ...explainRemainder(text.value, step.value.findings)};
+			const quotesLog = explained.findings.length > 0 || explained.otherErrors.length > 0;
 			for await (const offset of registerLogSecrets(session, quotesLog ? text.value : '', signal)) {
 				yield {kind: 'progress', what: `scanning ${name} for secrets`, done: offset, total: text.value.length};
 			}

@@ -1,13 +1,13 @@
 import {isDeepStrictEqual} from 'node:util';
 import {formatResourceAddress, type ResourceAddress} from '../manifest/address.ts';
 import {chainComparisons} from '../shared/format.ts';
-import type {ErrorCause} from './causes.ts';
 import {classifyMessage, type LogError} from './classify.ts';
 import {cleanLog, countLogLines} from './clean.ts';
 import {contextKindByLiteralIndex, scanKnownLiterals} from './patterns/registry.ts';
 import {createLogContextTracker, type LogContextTracker} from './release-context.ts';
 import {createSegmentBuffer, type LiteralMatch, type LogPosition, type SegmentBuffer} from './scan.ts';
 import {splitTableRows} from './tables.ts';
+import {findToolResource} from './tool-resources.ts';
 import type {ExplainFinding, ExtractedNames, LogSegment, RuleId} from './types.ts';
 import {buildCandidateMessages, type LogMessage} from './unwrap.ts';
 
@@ -53,6 +53,7 @@ const stripPodSuffix = (object: ResourceAddress | null): ResourceAddress | null 
 /** Two findings are duplicates if they have the same rule and neither their causes nor their known names conflict. */
 const isDuplicateFinding = (a: DraftFinding, b: DraftFinding): boolean =>
 	a.row === b.row &&
+	(!a.toolResource || !b.toolResource || a.toolResource.name === b.toolResource.name) &&
 	(a.cause === b.cause || (a.row !== 'not-ready' && (a.cause === null || b.cause === null))) &&
 	extractedNameKeys.every(
 		name =>
@@ -181,6 +182,7 @@ const buildDraftFindings = (
 			cause: error.cause,
 			clause: trimFindingText(error.clause),
 			isBroad: fragment.isBroad,
+			...(fragment.row === 'name-in-use' && {toolResource: findToolResource(segments, message)}),
 		};
 	});
 };
@@ -229,21 +231,17 @@ const createCachedClassifier = (): ((text: string) => readonly LogError[]) => {
 };
 
 /** `isWhole` is false if analysis stopped early because the log has too many distinct errors. */
-export type ExplainedLog = {
+export type ScannedLog = {
 	readonly findings: readonly ExplainFinding[];
 	readonly isWhole: boolean;
 	readonly lines: number;
-	/** Looked for only if there are no findings. */
-	readonly chartError?: ErrorCause;
-	/** The line of `chartError`, or else the one that most likely states the error. Not redacted. */
-	readonly errorLine?: Pick<LogSegment, 'text' | 'line'>;
 };
 
 /**
  * Incremental version of `explainLog`. A long log takes seconds, so this lets the caller do other work in between.
  * @yields The number of the last line read.
  */
-export function* explainLogIncrementally(log: string): Generator<number, ExplainedLog> {
+export function* explainLogIncrementally(log: string): Generator<number, ScannedLog> {
 	const failedRows: LogSegment[] = [];
 	const segments = createSegmentBuffer(
 		splitTableRows(cleanLog(log), row => {
@@ -266,7 +264,14 @@ export function* explainLogIncrementally(log: string): Generator<number, Explain
 		for (const draft of buildDraftFindings(found, segments, tracker)) {
 			const {row, cause, isWeak} = draft;
 			const names = extractedNameKeys.map(name => draft[name]);
-			const key = JSON.stringify([row, cause, names, isWeak, isWeak ? tracker.succeeded() : null]);
+			const key = JSON.stringify([
+				row,
+				cause,
+				names,
+				draft.toolResource,
+				isWeak,
+				isWeak ? tracker.succeeded() : null,
+			]);
 			if (!drafts.has(key) && drafts.size < maxDistinctErrors) {
 				drafts.set(key, draft);
 			}

@@ -1,8 +1,9 @@
 import {isValidReleaseName} from '../helm/command.ts';
 import type {LogError} from './classify.ts';
 import {contextKindByLiteralIndex} from './patterns/registry.ts';
-import type {LiteralMatch, SegmentBuffer} from './scan.ts';
-import type {LogSegment, ReleaseHint} from './types.ts';
+import {sliceSegments, type LiteralMatch, type SegmentBuffer} from './scan.ts';
+import {findTerraformAddress} from './tool-resources.ts';
+import type {ReleaseHint} from './types.ts';
 import type {LogMessage} from './unwrap.ts';
 
 /** Helm 3 and Helm 4 flags that take no value. Any other flag consumes the next argument unless it contains `=`. */
@@ -119,15 +120,6 @@ const parseTerraformProgress = (text: string): readonly [address: string, releas
 		: null;
 };
 
-/** Parses the `with helm_release.NAME,` line that Terraform prints below an error. */
-const parseTerraformErrorAddress = (text: string): string | null =>
-	/^with\s+(?<address>(?:module\.[\w"\-.[\]]{1,200}\.)?helm_release\.[\w"\-.[\]]{1,200}),$/u.exec(text)?.groups?.[
-		'address'
-	] ?? null;
-
-/** Terraform prints the resource address within this many lines after an error. */
-const terraformLookaheadLines = 8;
-
 const maxTrackedCommands = 1000;
 
 /** Uses the non-error lines of a log to track the current release and the last successful operation. */
@@ -144,10 +136,6 @@ export type LogContextTracker = {
 	/** The segment index of the last success message, or null if there is none. */
 	readonly succeeded: () => number | null;
 };
-
-/** `to` is exclusive. */
-const sliceSegments = (segments: SegmentBuffer, from: number, to: number): readonly LogSegment[] =>
-	Array.from({length: to - from}, (_, index) => segments.at(from + index)).filter(segment => segment !== undefined);
 
 /** A command can span several lines. */
 const maxCommandLines = 4;
@@ -219,9 +207,7 @@ export const createLogContextTracker = (): LogContextTracker => {
 			};
 		},
 		aboutAt(segments, {first, last}) {
-			const address = sliceSegments(segments, last, last + terraformLookaheadLines)
-				.map(({text}) => parseTerraformErrorAddress(text))
-				.find(found => found !== null);
+			const address = findTerraformAddress(segments, last);
 			return address === undefined
 				? (sliceSegments(segments, first, last + 1).find(({about: releaseHint}) => releaseHint !== null)
 						?.about ??

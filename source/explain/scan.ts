@@ -43,6 +43,10 @@ export const createSegmentBuffer = (segments: Iterator<LogSegment, void>): Segme
 	};
 };
 
+/** `to` is exclusive. */
+export const sliceSegments = (segments: SegmentBuffer, from: number, to: number): readonly LogSegment[] =>
+	Array.from({length: to - from}, (_, index) => segments.at(from + index)).filter(segment => segment !== undefined);
+
 /** Matching ignores whitespace, which wrapping changes, and quoting, which differs between tools. */
 const isIgnoredCharacter = (code: number): boolean =>
 	code <= 0x20 ||

@@ -81,6 +81,9 @@ export type ExtractedNames = {
 	readonly manager: string | null;
 };
 
+/** The resource that stands for a release in Terraform or Pulumi, such as `module.shop.helm_release.web`. */
+export type ToolResource = {readonly tool: 'terraform' | 'pulumi'; readonly name: string};
+
 /** An error found in a log and matched to a runbook rule. */
 export type ExplainFinding = ExtractedNames & {
 	/** The ID of the runbook rule. */
@@ -94,6 +97,8 @@ export type ExplainFinding = ExtractedNames & {
 	readonly clause: string;
 	/** Only a general part of the message was recognized, so `row` is no more than the closest rule. */
 	readonly isBroad: boolean;
+	/** Looked for only if the release name is in use. */
+	readonly toolResource?: ToolResource | undefined;
 	/** The one-based input line where the error first appears. */
 	readonly line: number;
 };

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import {describeFinding} from '../../source/explain/causes.ts';
 import {explainLog} from '../../source/explain/explain-log.ts';
-import {explainUnrecognized} from '../../source/explain/fallbacks.ts';
+import {explainRemainder} from '../../source/explain/line-errors.ts';
 
 export type RecordedErrors = Record<string, {readonly expected: string; readonly text: string}>;
 
@@ -9,8 +9,7 @@ export const recordedErrorsFile = path.join(import.meta.dirname, '../../fixtures
 
 /** The distinct codes in the headings that `explain` prints for a log. */
 export function listExplanations(log: string): readonly string[] {
-	const found = explainLog(log);
-	const {findings, chartError} = found.length > 0 ? {findings: found} : explainUnrecognized(log);
+	const {findings, otherErrors} = explainRemainder(log, explainLog(log));
 	const codes = findings.map(finding => describeFinding(finding, String)?.code ?? finding.row);
-	return chartError === undefined ? [...new Set(codes)] : [chartError.code];
+	return [...new Set([...codes, ...otherErrors.flatMap(({cause}) => cause?.code ?? [])])];
 }

@@ -1,8 +1,9 @@
 import {getRule} from '../../explain/catalog/runbook.ts';
-import {describeFinding, type ErrorCause} from '../../explain/causes.ts';
+import {describeFinding, getCauseConfidence, summarizeCause, type ErrorCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import {extractRejectionReason, findFailureOutcome} from '../../explain/error-text.ts';
-import type {ExplainedLog} from '../../explain/explain-log.ts';
+import type {ExplainedLog, LineError} from '../../explain/line-errors.ts';
+import {buildImportCommand} from '../../explain/tool-resources.ts';
 import type {ExplainFinding} from '../../explain/types.ts';
 import {quoteCommand} from '../../helm/command.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
@@ -16,15 +17,24 @@ import type {Output, SafeJson} from '../output/output.ts';
 import {checkArgumentCount} from '../parse/arguments.ts';
 
 /** The documented format of `explain -o json`. Details that are missing from the log are null. */
-const serializeLogFindings = ({findings, chartError, errorLine}: ExplainedLog, output: Output): SafeJson => ({
-	findings: findings.map(finding => serializeLogFinding(finding, output)),
-	...(chartError !== undefined && {chartError: serializeCause(chartError, output)}),
-	...(errorLine !== undefined && {errorLine: {line: errorLine.line, text: output.text(errorLine.text)}}),
-});
+function serializeLogFindings({findings, otherErrors}: ExplainedLog, output: Output): SafeJson {
+	const errors = otherErrors.map(({line, text, cause}) => ({
+		line,
+		text: output.text(text),
+		cause: cause && serializeCause(cause, output),
+	}));
+	const main = findings.length === 0 ? errors[0] : undefined;
+	return {
+		findings: findings.map(finding => serializeLogFinding(finding, output)),
+		...(errors.length > 0 && {otherErrors: errors}),
+		...(main !== undefined && main.cause !== null && {chartError: main.cause}),
+		...(main !== undefined && {errorLine: {line: main.line, text: main.text}}),
+	};
+}
 
 const serializeLogFinding = (finding: ExplainFinding, output: Output): SafeJson => ({
 	row: output.name(finding.row),
-	confidence: safeLiteral(finding.confidence),
+	confidence: safeLiteral(getCauseConfidence(finding)),
 	alternatives: finding.alternatives.map(output.name),
 	release: output.name(finding.release),
 	namespace: output.name(finding.namespace),
@@ -69,30 +79,46 @@ const groupRepeatedFindings = (
 	output: Output,
 ): ReadonlyArray<readonly ExplainFinding[]> =>
 	Map.groupBy(findings, finding =>
-		JSON.stringify([finding.text, finding.row, finding.release, describeFinding(finding, output.text)?.title]),
+		JSON.stringify([
+			finding.text,
+			finding.row,
+			finding.release,
+			finding.toolResource,
+			describeFinding(finding, output.text)?.title,
+		]),
 	)
 		.values()
 		.toArray();
 
-const formatLogFindings = ({findings, lines, chartError, errorLine}: ExplainedLog, output: Output): SafeText => {
-	if (findings.length > 0) {
-		return joinBlocks(...groupRepeatedFindings(findings, output).map(group => formatLogFinding(group, output)));
+const hasKnownError = ({findings, otherErrors}: ExplainedLog): boolean =>
+	findings.length > 0 || otherErrors.some(({cause}) => cause !== null);
+
+const quoteLine = (label: string, {line, text}: LineError, output: Output): Lines =>
+	formatSection(`${label} ${line}`, [truncateExcerpt(output.text(text))], output);
+
+const formatLineError = (error: LineError, output: Output): Lines => [
+	...wrapLine(error.cause === null ? 'This error is not recognized.' : summarizeCause(error.cause), output),
+	...quoteLine('Line', error, output),
+];
+
+function formatLogFindings(log: ExplainedLog, path: string, output: Output): SafeText {
+	const {findings, lines} = log;
+	const otherErrors = log.otherErrors.toSorted((a, b) => a.line - b.line);
+	if (hasKnownError(log)) {
+		return joinBlocks(
+			...groupRepeatedFindings(findings, output).map(group => formatLogFinding(group, path, output)),
+			...otherErrors.map(error => formatLineError(error, output)),
+		);
 	}
 
 	if (lines === 0) {
 		return safeLiteral('The log is empty.');
 	}
 
-	const summary =
-		chartError === undefined
-			? `Not recognized: no known Helm errors in ${formatCount(lines, 'line')}. The log may still contain other errors.`
-			: `${chartError.title}. ${chartError.meaning} ${chartError.fix}.`;
-	const label = chartError === undefined ? 'Likeliest error, line' : 'Line';
-	const quote =
-		errorLine &&
-		formatSection(`${label} ${errorLine.line}`, [truncateExcerpt(output.text(errorLine.text))], output);
-	return joinLines([...wrapLine(summary, output), ...(quote ?? [])]);
-};
+	const summary = `Not recognized: no known Helm errors in ${formatCount(lines, 'line')}. The log may still contain other errors.`;
+	const label = otherErrors.length === 1 ? 'Likeliest error, line' : 'Line';
+	return joinLines([...wrapLine(summary, output), ...otherErrors.flatMap(error => quoteLine(label, error, output))]);
+}
 
 /** Keeps both ends, because the reason comes last. */
 const truncateExcerpt = (text: SafeText): string =>
@@ -100,16 +126,16 @@ const truncateExcerpt = (text: SafeText): string =>
 		? `${text.slice(0, maxExcerptLength / 2)} … ${text.slice(-maxExcerptLength / 2)}`
 		: text;
 
-function formatLogFinding(group: readonly ExplainFinding[], output: Output): Lines {
+function formatLogFinding(group: readonly ExplainFinding[], path: string, output: Output): Lines {
 	const finding = group[0]!;
-	const {row: id, confidence, text, line, alternatives} = finding;
+	const {row: id, text, line, alternatives} = finding;
 	const rule = getRule(id);
 	const cause = describeFinding(finding, output.text);
 	const outcome = findFailureOutcome(text);
-	const title = safeText`${output.text(cause?.title ?? rule.title)} (${output.name(cause?.code ?? id)}, ${confidenceLabels[confidence]})`;
+	const title = safeText`${output.text(cause?.title ?? rule.title)} (${output.name(cause?.code ?? id)}, ${confidenceLabels[getCauseConfidence(finding)]})`;
 	const heading = joinLines(wrapText(title, getTextWidth(output)));
 	const otherRules = cause === null ? alternatives.map(other => `${getRule(other).title} (${other})`) : [];
-	const commands = listNextCommands(group, cause);
+	const commands = listNextCommands(group, cause, path);
 	return [
 		output.color ? colorize(heading, severityTones[rule.severity]) : heading,
 		...wrapLine(cause?.meaning ?? rule.page.meaning, output),
@@ -139,15 +165,12 @@ function formatAffected(group: readonly ExplainFinding[], output: Output): Lines
 	return lines.length === 0 ? [] : [safeLiteral('Affects'), ...indentLines(lines)];
 }
 
-/** After these errors there is no release record to triage. */
-const missingReleasePattern =
-	/continue\s+with\s+install|has\s+been\s+uninstalled|release:\s+(?:\S+\s+)?not\s+found|INSTALLATION\s+FAILED:\s+(?:unable\s+to\s+build|template|execution|parse|YAML|values|chart|Kubernetes)/u;
-
 const listNextCommands = (
 	group: readonly ExplainFinding[],
 	cause: ErrorCause | null,
+	path: string,
 ): ReadonlyArray<readonly string[]> => {
-	const {release, namespace, row: id, text} = group[0]!;
+	const {release, namespace, row: id, toolResource} = group[0]!;
 	const objects = group.flatMap(({object}) => (object === null ? [] : formatResourceAddress(object)));
 	const target = release === null || namespace === null ? release : `${namespace}/${release}`;
 	return [
@@ -155,7 +178,14 @@ const listNextCommands = (
 			? ['helm-triage', 'adopt', target, ...objects, '--dry-run']
 			: null,
 		cause?.check ?? null,
-		target === null || missingReleasePattern.test(text) ? null : ['helm-triage', 'triage', target],
+		[
+			'helm-triage',
+			'triage',
+			`${namespace ?? 'NAMESPACE'}/${release ?? 'RELEASE'}`,
+			'--log',
+			path === '-' ? 'FILE' : path,
+		],
+		toolResource === undefined ? null : buildImportCommand(toolResource, {release, namespace}),
 		cause === null ? ['helm-triage', 'runbook', id] : null,
 	].filter(command => command !== null);
 };
@@ -166,7 +196,7 @@ export const explainCommand: Command = {
 	usage: ['explain FILE', 'explain -'],
 	examples: ['explain deploy.log'],
 	notes: [
-		'Reads output from Helm, CI runners, Terraform, Argo CD, Flux or kubectl, including colors, timestamps ' +
+		'Reads output from Helm, CI runners, Terraform, Pulumi, Argo CD, Flux or kubectl, including colors, timestamps ' +
 			'and wrapped lines. Use - for standard input. Needs no cluster.',
 		'Exits 3 if the log contains a known error, otherwise 0.',
 	],
@@ -175,18 +205,17 @@ export const explainCommand: Command = {
 	async run({positionals, output, openLocal, format, signal}) {
 		const path = checkArgumentCount(positionals, 1, 1, explainCommand)[0]!;
 		const result = await output.finish(explainLogFile(await openLocal(), {path}, signal));
-		const {findings, chartError, isWhole: isComplete} = result;
 
 		if (format === 'json') {
 			output.json(serializeLogFindings(result, output));
 		} else {
-			output.print(formatLogFindings(result, output));
+			output.print(formatLogFindings(result, path, output));
 		}
 
-		if (!isComplete) {
+		if (!result.isWhole) {
 			output.remark(safeText`The log contains too many distinct errors, so the rest of it was not analyzed.`);
 		}
 
-		return findings.length === 0 && chartError === undefined ? 0 : 3;
+		return hasKnownError(result) ? 3 : 0;
 	},
 };

@@ -1,5 +1,6 @@
 import {diagnoseRelease} from '../../actions/diagnose.ts';
 import type {TeamNotes} from '../../config/types.ts';
+import {summarizeCause} from '../../explain/causes.ts';
 import {explainLogFile} from '../../explain/collect.ts';
 import {getName} from '../../kubernetes/fields.ts';
 import type {LocalSession} from '../../session/decode-file.ts';
@@ -67,15 +68,15 @@ export const readTriageLog = async (
 	const result = await output.finish(
 		explainLogFile({...files, redactor: session.redactor}, {path, call: 'triage NAME --log -'}, signal),
 	);
-	const {findings, chartError, errorLine} = result;
+	const {findings, otherErrors} = result;
 	const name = path === '-' ? 'standard input' : path;
 	// The diagnosis has nothing to say about these errors, and its silence must not pass for an answer.
-	if (findings.length === 0 && errorLine !== undefined) {
+	for (const {line, cause} of otherErrors) {
 		const explanation =
-			chartError === undefined
+			cause === null
 				? 'This error is not recognized, so the diagnosis does not use it. helm-triage explain quotes it.'
-				: `${chartError.title}. ${chartError.meaning} ${chartError.fix}.`;
-		output.remark(output.text(`${name} line ${errorLine.line}: ${explanation}`));
+				: summarizeCause(cause);
+		output.remark(output.text(`${name} line ${line}: ${explanation}`));
 	}
 
 	return {name, findings};

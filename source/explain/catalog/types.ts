@@ -43,6 +43,8 @@ export type CauseEntry = {
 	/** Recognizes the cause in an error message that belongs to one of `rules`. The first match wins. */
 	readonly pattern?: RegExp;
 	readonly rules?: readonly RuleId[];
+	/** The same message has several possible reasons, so a log alone never makes this cause certain. */
+	readonly isGeneral?: boolean;
 	/** Triage describes this error from the release and the cluster, so only explain uses this entry for it. */
 	readonly hasDetector?: boolean;
 };

@@ -1,16 +1,17 @@
 /** Works out what the user pasted or typed: a Secret's name, a release record, Helm's output or the path of a file. */
 import {homedir} from 'node:os';
 import {getRule} from '../../explain/catalog/runbook.ts';
-import {findErrorCause} from '../../explain/causes.ts';
+import {findErrorCause, getCauseConfidence, summarizeCause} from '../../explain/causes.ts';
 import {explainLogFile, maxExplainLogBytes} from '../../explain/collect.ts';
 import {findFailureOutcome} from '../../explain/error-text.ts';
-import type {ExplainedLog} from '../../explain/explain-log.ts';
+import type {ExplainedLog} from '../../explain/line-errors.ts';
 import type {ExplainFinding} from '../../explain/types.ts';
 import type {StoredObject} from '../../kubernetes/object-metadata.ts';
 import {belongsToRelease} from '../../release/history/identity.ts';
 import {parseRecordReference} from '../../release/record/storage-object.ts';
 import {buildRecordHistory, decodeFile} from '../../session/decode-file.ts';
 import type {Session} from '../../session/types.ts';
+import {compact} from '../../shared/compact.ts';
 import {drainSteps, forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import {confidenceLabels} from '../../triage/render/view.ts';
@@ -54,7 +55,7 @@ function describeFinding(finding: ExplainFinding): readonly TonedText[] {
 	const cause = findErrorCause(finding);
 	const outcome = findFailureOutcome(finding.text);
 	return [
-		withTone(`✖ ${cause?.title ?? rule.title} (${confidenceLabels[finding.confidence]})`, 'bad'),
+		withTone(`✖ ${cause?.title ?? rule.title} (${confidenceLabels[getCauseConfidence(finding)]})`, 'bad'),
 		withTone([cause?.meaning ?? rule.page.meaning, outcome?.summary].filter(Boolean).join(' ')),
 		withTone(''),
 		withTone(`Line ${finding.line}: ${finding.text.replaceAll(/\s+/gu, ' ')}`, 'quiet'),
@@ -65,27 +66,24 @@ function describeFinding(finding: ExplainFinding): readonly TonedText[] {
 	];
 }
 
-function describeLog({findings, chartError, errorLine, isWhole}: ExplainedLog): readonly TonedText[] {
-	if (findings.length > 0) {
-		return [
-			...findings.flatMap(finding => describeFinding(finding)),
-			...(isWhole
-				? []
-				: [withTone('The log has too many distinct errors, so its end was not analyzed.', 'attention')]),
-		];
-	}
-
-	return [
-		chartError === undefined
-			? withTone(
-					'▲ This is neither a release record nor a known Helm error. It may still contain other errors.',
-					'attention',
-				)
-			: withTone(`✖ ${chartError.title}. ${chartError.meaning} ${chartError.fix}.`, 'bad'),
-		...(errorLine === undefined
-			? []
-			: [withTone(''), withTone(`Line ${errorLine.line}: ${errorLine.text}`, 'quiet')]),
-	];
+function describeLog({findings, otherErrors, isWhole}: ExplainedLog): readonly TonedText[] {
+	const isRecognized = findings.length > 0 || otherErrors.some(({cause}) => cause !== null);
+	return compact([
+		!isRecognized &&
+			withTone(
+				'▲ This is neither a release record nor a known Helm error. It may still contain other errors.',
+				'attention',
+			),
+		...findings.flatMap(finding => describeFinding(finding)),
+		...otherErrors.flatMap(({line, text, cause}, index) => [
+			index > 0 && withTone(''),
+			isRecognized &&
+				withTone(`✖ ${cause === null ? 'This error is not recognized.' : summarizeCause(cause)}`, 'bad'),
+			withTone(''),
+			withTone(`Line ${line}: ${text}`, 'quiet'),
+		]),
+		!isWhole && withTone('The log has too many distinct errors, so its end was not analyzed.', 'attention'),
+	]);
 }
 
 /** Helm rarely names the namespace. If the log names no release either, it is taken to be about `current`. */

@@ -32,7 +32,7 @@ describe('explain', () => {
 		expect(stdout).toEqual(wording());
 		expect(stdout).toContain('release checkout');
 		expect(stdout).toEqual(wording());
-		expect(stdout).toContain('\n  helm-triage triage shop/checkout\n');
+		expect(stdout).toContain(`\n  helm-triage triage shop/checkout --log ${locked}\n`);
 	});
 
 	it('wraps everything except commands to the terminal width', async () => {
@@ -77,7 +77,7 @@ describe('explain', () => {
 			'helm install web . -n shop\nError: Unable to continue with install: Service "web" in namespace "shop" exists and cannot be imported into the current release';
 		const {stdout} = await runCli(['explain', file('owned.log', log)]);
 		expect(stdout).toContain('helm-triage adopt shop/web Service/shop/web --dry-run');
-		expect(stdout).not.toContain('helm-triage triage');
+		expect(stdout).toContain('helm-triage triage shop/web --log');
 	});
 });
 

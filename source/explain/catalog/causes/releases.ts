@@ -12,6 +12,12 @@ export const releaseCauses: CauseEntries = {
 		rules: ['operation-in-progress'],
 		pattern: /release: already exists/iu,
 	},
+	'release-not-in-state': {
+		label: 'not imported',
+		title: 'The release exists, but is not in the state of the tool that installs it',
+		meaning: 'An earlier install failed or was made another way, or the state was lost. Nothing was changed.',
+		fix: 'Check with triage that it is the same application and is not pending, then import it',
+	},
 	'operation-canceled': {
 		label: 'interrupted',
 		title: 'Helm was interrupted',

@@ -42,12 +42,12 @@ export const resourceCauses: CauseEntries = {
 	},
 	'owned-by-another-release': defineRejection({
 		label: 'other owner',
-		title: 'The resource belongs to another release',
-		meaning: 'Two releases render the same resource. Helm refuses to take it from its owner, and changed nothing.',
-		fix: 'Rename it or turn it off in one of them; if they are meant to be one release, correct the name or namespace',
+		title: "The resource has another release's ownership metadata",
+		meaning:
+			'Helm refuses to take it, and changed nothing. The log does not show whether that release still exists.',
+		fix: 'If that release is gone, adopt the resource; if you meant that release, correct the name or namespace; otherwise rename the resource or turn it off',
 		rules: ['ownership-refused'],
-		pattern:
-			/release-name" must equal "[^"]*": ?current value is "(?<subject>[^"]+)"|release-namespace" must equal "[^"]*": ?current value/iu,
+		pattern: /release-name(?:space)?" must equal "[^"]*": ?current value/iu,
 	}),
 	'hook-resource-exists': defineRejection({
 		label: 'leftover hook',
@@ -169,6 +169,7 @@ export const resourceCauses: CauseEntries = {
 		title: 'A resource has a field that its kind does not define',
 		meaning: 'The field is misspelled, indented at the wrong level, or needs another Kubernetes or API version.',
 		fix: 'Compare the field in the output of helm template with kubectl explain',
+		isGeneral: true,
 		pattern: /unknown field "(?<subject>[^"]+)"|field not declared in schema|unable to find api field in struct/iu,
 	}),
 	'resource-too-large': defineRejection({
@@ -218,6 +219,7 @@ export const resourceCauses: CauseEntries = {
 			'Either the chart sets both, or it switched from one to the other and the live resource kept the old one, ' +
 			'as happens with defaults and manual edits.',
 		fix: 'Keep one in the chart, and set the other to null there or unset it on the live resource',
+		isGeneral: true,
 		pattern: /may not specify more than 1|may not be specified when|may not be used when|cannot both be set/iu,
 	}),
 	'stored-version-dropped': defineRejection({
@@ -228,11 +230,22 @@ export const resourceCauses: CauseEntries = {
 		fix: "Go through a chart version that serves both, and follow the project's storage migration first",
 		pattern: /status\.storedVersions\[\d+\]: Invalid value: "(?<subject>[^"]+)"/iu,
 	}),
+	'crd-conversion-leftover': {
+		label: 'CRD conversion',
+		title: 'A CRD has conversion webhook settings without the Webhook strategy',
+		meaning:
+			'When a chart drops its conversion webhook, the live CRD keeps what another writer added, such as the CA bundle.',
+		fix: 'If the chart no longer sets spec.conversion, remove it from the live CRD and retry',
+		rules: ['object-invalid'],
+		pattern: /spec\.conversion\.\w+: Forbidden: should not be set when strategy is not set to Webhook/u,
+	},
 	'field-required': defineRejection({
 		label: 'field missing',
 		title: 'A required field is missing',
-		meaning: 'The template leaves it out, or the value behind it is empty.',
+		meaning:
+			'The template leaves it out, its value is empty, or a field that remains on the live resource needs it.',
 		fix: 'Set the value behind the field, and check the output of helm template',
+		isGeneral: true,
 		pattern: /missing required field "(?<subject>[^"]+)"|is invalid: \[?[^\s:]+: Required value/iu,
 	}),
 	'object-invalid': defineRejection({
@@ -240,6 +253,7 @@ export const resourceCauses: CauseEntries = {
 		title: 'The API server rejects a field',
 		meaning: 'The message gives the field, its value and the rule that it breaks. A retry fails the same way.',
 		fix: 'Correct the template or value',
+		isGeneral: true,
 		pattern:
 			/is invalid: (?!patch:)\[?(?:\S*: )?(?:Invalid value|Unsupported value|Forbidden|Duplicate value|Not found|Too long|Too many|Too few)/u,
 	}),

@@ -146,7 +146,7 @@ export const operationRules = {
 			'resources from an earlier install.',
 		safe:
 			'Check the latest revision. If it is pending, clear the lock first. If it is deployed, failed or ' +
-			'uninstalled, run helm upgrade --install, which continues the revision numbers. In Terraform, import ' +
+			'uninstalled, run helm upgrade --install, which continues the revision numbers. In Terraform or Pulumi, import ' +
 			'the release.',
 		dangerous: 'Deleting records while the resources exist. Installing under another name.',
 		sources: [
