@@ -20,7 +20,7 @@ export function triage(facts: Facts, check?: Preflight, detect: Detector = detec
 		const blame = root.isReleaseState ? null : search.blameCause(root);
 		return {
 			...problem,
-			changes: root.changes ?? blame?.changes ?? [],
+			changes: root.changes ?? (blame === null || blame.isRoutine ? [] : blame.changes),
 			advice: recommend(facts, problem, blame, check),
 		};
 	});

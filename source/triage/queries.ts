@@ -13,7 +13,7 @@ export {
 } from './detect/gitops/spec-changes.ts';
 export {getMatchScore} from './detect/live-state.ts';
 export {checkCompletion, findRecordRemovalBlocker} from './detect/locks/pending-revision.ts';
-export {getLogEntries} from './evidence/log-entries.ts';
+export {listLogTrends} from './evidence/log-entries.ts';
 export {doubtLabels, findDoubt} from './facts/doubts.ts';
 export {findStartedHooks, getLiveHookOutcome} from './facts/hook-runs.ts';
 export {wasAbandonedByLocalHelm, type UnfinishedHelmRun} from './facts/locks/local-helm.ts';

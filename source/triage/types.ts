@@ -92,7 +92,12 @@ export type Change = {
 	/** Example: `resources.limits.memory 1Gi → 64Mi`. */
 	readonly description: string;
 	/** The same in parts, for a change that the timeline shows: `resources.limits.memory` and `1Gi → 64Mi`. */
-	readonly parts?: {readonly subject: string; readonly transition: string};
+	readonly parts?: {
+		readonly subject: string;
+		readonly transition: string;
+		/** Set if the subject is a whole resource. */
+		readonly verb?: string | undefined;
+	};
 	/** How strongly the evidence points at this change. `cannot-tell` marks a mere candidate. */
 	readonly confidence?: Confidence;
 	readonly reason?: string;
@@ -318,12 +323,15 @@ export type Setting = {
 		| 'service-link'
 		| 'replacement'
 		| 'certificate'
+		| 'controller'
 		| 'outside';
 	/** The workload or other resource that it concerns. */
 	readonly resource: ResourceReference;
 	readonly summary: string;
 	/** Whether something else in the cluster disagrees with it. */
 	readonly isMismatch: boolean;
+	/** Whether it explains the symptom well enough for the headline. */
+	readonly isDecisive?: boolean;
 };
 
 export type TimelineEvent = {

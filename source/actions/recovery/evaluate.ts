@@ -1,6 +1,5 @@
 /** Decides from one diagnosis whether a release has recovered. */
 import {findDecisiveJob, findLatestJob, usesCurrentTemplate} from '../../health/jobs.ts';
-import {findErrorTrend} from '../../health/logs/trends.ts';
 import {isBatchKind, mayHavePods} from '../../health/owned-pods.ts';
 import type {Hook} from '../../helm/types.ts';
 import {isPodReady} from '../../kubernetes/fields.ts';
@@ -13,11 +12,11 @@ import {
 	doubtLabels,
 	findDoubt,
 	formatResource,
-	getLogEntries,
 	getWorkloadReadErrors,
 	getWorkloads,
 	isSameResource,
 	listLiveResources,
+	listLogTrends,
 } from '../../triage/queries.ts';
 import type {Finding, ResourceReference} from '../../triage/types.ts';
 import {affectsUsers, isFailingOrBlocked, isOnlyFailedStatus, listProblems} from '../../triage/verdict.ts';
@@ -136,10 +135,7 @@ function hasFaded({facts}: Sample, {cause, evidence, survivedMs = null}: Finding
 		return false;
 	}
 
-	const context = {now: facts.now, startedAt: null, earlier: []};
-	const errors = (workload.logs ?? []).flatMap(
-		log => findErrorTrend(getLogEntries(facts, log), context)?.errors ?? [],
-	);
+	const errors = listLogTrends(facts, workload).flatMap(trend => trend.errors);
 	const latest = findMaxOrNull(errors.map(({time}) => time));
 	return latest !== null && (facts.now ?? latest) - latest > fadedErrorMs;
 }

@@ -34,7 +34,7 @@ export type Recheck = {
 };
 
 export type Sample = {
-	readonly facts: Pick<Facts, 'history' | 'drift' | 'health' | 'now' | 'redactor'>;
+	readonly facts: Facts;
 	readonly triage: Pick<Triage, 'findings'>;
 	readonly pods: PodProgress | null;
 };

@@ -22,8 +22,8 @@ export const getError = ({error, summary}: Cause): NonNullable<Cause['error']> =
 	error ?? {text: summary, pod: null, container: null, isApplication: false};
 
 /** What the error says for a change. A detector that names the failing fields leaves only time to decide. */
-export function weighEvidence(cause: Cause, {score, isOnlyOfKind}: RankedChange): number {
-	if (!getError(cause).isApplication) {
+export function weighEvidence(cause: Cause, {score, isOnlyOfKind, suspect}: RankedChange): number {
+	if (!getError(cause).isApplication && suspect.relation === undefined) {
 		return entryWeights.likely;
 	}
 

@@ -209,9 +209,10 @@ export function describeRevisionChanges(
 					? ''
 					: ` (chart ${baseline.release.chart.version} → ${release.chart.version})`;
 		const time = revision.record.object.createdAt;
+		const isWhole = field.path.length === 0 && subject !== valuePath;
 		const transition = isLine
 			? formatChangedLine(field)
-			: field.path.length === 0 && subject !== valuePath
+			: isWhole
 				? field.change + (field.change === 'added' && !isStoredIn(release, resource) ? ' as a hook' : '')
 				: formatTransition(displayed);
 		return {
@@ -226,7 +227,7 @@ export function describeRevisionChanges(
 			author: `Revision ${revision.revision}`,
 			age: formatChangeAge(facts, time),
 			description: `${subject} ${transition}${origin}`,
-			parts: {subject: subject!, transition},
+			parts: {subject: subject!, transition, ...(isWhole && {verb: field.change})},
 			confidence,
 			reason,
 		};

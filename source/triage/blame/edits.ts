@@ -32,7 +32,7 @@ export function blameEdits(facts: Facts, cause: Cause, suspects: readonly Scoped
 			}),
 		);
 	const ranked = rankChanges(fields, {...error, text: `${error.text}\n${cause.reason ?? ''}`}).filter(
-		({score, origin}) => score > 0 || findLead(facts, cause, origin.entry.time) !== null,
+		({score}) => score > 0,
 	);
 	const [best] = ranked;
 	if (best === undefined) {

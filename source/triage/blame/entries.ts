@@ -61,7 +61,10 @@ export function describeEditedField(entry: EditEntry, field: RankedChange): Chan
 	const {suspect, path, redacted, edit, confidence, reason} = field;
 	const isLine = edit.line !== null && suspect.resource.kind !== 'Secret';
 	const change = isLine ? formatChangedLine(field) : formatTransition(redacted);
-	const parts = {subject: formatField(suspect.resource, path), transition: path.length === 0 ? 'deleted' : change};
+	const parts = {
+		subject: formatField(suspect.resource, path),
+		...(path.length === 0 ? {transition: 'deleted', verb: 'deleted'} : {transition: change}),
+	};
 	return {
 		...createChange(entry.facts, getAuthorship(entry), suspect.resource, parts),
 		...(entry.release && {release: entry.release}),
@@ -111,7 +114,7 @@ function compareRevision({facts, release, revision, baseline}: RevisionEntry): E
 
 const comparisons = new WeakMap<RevisionEntry, EntryChanges>();
 
-/** Compares a revision with the last successful one. A change that a failed one in between made is put down to that. */
+/** Compares a revision with the last successful one. Each change names the revision that first made it, even a failed one. */
 export function describeRevision(entry: RevisionEntry): EntryChanges {
 	const comparison = comparisons.get(entry) ?? compareRevision(entry);
 	comparisons.set(entry, comparison);
@@ -127,6 +130,7 @@ function describeWrite(facts: Facts, write: Write): Change {
 	const parts = {
 		subject: formatResource(write.resource),
 		transition: write.isCreation ? 'created' : `written${owned}`,
+		verb: write.isCreation ? 'created' : 'wrote',
 	};
 	return {...createChange(facts, write, write.resource, parts), confidence: 'likely'};
 }

@@ -307,6 +307,14 @@ function getBaseScore(field: SuspectChange): number {
 		: weights.input.changed;
 }
 
+function getPrior(field: SuspectChange): number {
+	if (field.suspect.relation !== 'neighbor') {
+		return getBaseScore(field);
+	}
+
+	return field.suspect.isSidecar ? getBaseScore(field) * weights.sidecarFactor : 0;
+}
+
 const isUnmentionedNewVariable = ({change, path, reason, isOnlyOfKind}: Omit<RankedChange, 'confidence'>): boolean =>
 	change === 'added' && reason === '' && !isOnlyOfKind && /\.env(?:\[[^\]]+\])?$/u.test(formatFieldPath(path));
 
@@ -342,7 +350,7 @@ function scoreChange(
 	];
 	// Of a rename that broke a reference, the removal of the old name is the half that the reference misses.
 	const slip = regression !== undefined && path.length === 0 ? null : findSlip(field);
-	const prior = slip === null ? (isNeighbor ? 0 : getBaseScore(field)) : weights.slip;
+	const prior = slip === null ? getPrior(field) : weights.slip;
 	const stated = clues.filter(({reason}) => reason !== '');
 	return {
 		score: clues.reduce((sum, {score}) => sum + score, prior),
@@ -373,12 +381,18 @@ export function rankChanges<Field extends SuspectChange>(
 			tiedLines: lines.filter(({score}) => score > lines[0]!.score - thresholds.tieMargin).length,
 		}),
 	);
-	if (!isApplication) {
-		return ranked.map(field => ({...field, confidence: ranked.length === 1 ? 'certain' : 'likely'}));
+	const named = isApplication ? [] : ranked.filter(({suspect}) => suspect.relation === undefined);
+	if (named.length > 0) {
+		return named.map(field => ({...field, confidence: named.length === 1 ? 'certain' : 'likely'}));
 	}
 
+	const ownScore = ranked.find(({suspect}) => suspect.relation !== 'neighbor')?.score ?? 0;
+	const isLeadingSidecar = ({suspect, score}: Omit<RankedChange, 'confidence'>): boolean =>
+		suspect.isSidecar === true && score > ownScore;
 	// A program that rejects a new variable names it, so one that nothing mentions yields to any other change.
-	const inputs = ranked.filter(field => field.suspect.relation !== 'neighbor' || findSlip(field) !== null);
+	const inputs = ranked.filter(
+		field => field.suspect.relation !== 'neighbor' || findSlip(field) !== null || isLeadingSidecar(field),
+	);
 	const others = inputs.filter(field => !isUnmentionedNewVariable(field));
 	const risky = others.filter(({score}) => score > 0);
 	const isOnlyChange = ({score, suspect}: Omit<RankedChange, 'confidence'>): boolean =>

@@ -24,6 +24,11 @@ const workloadSettings = /^spec\.(?:replicas|strategy|template\.spec)/u;
 
 const toPattern = (text: string): string => text.replaceAll(/\W/gu, '.');
 
+const anyName = String.raw`[^\]]+`;
+
+const matchInputs = (container: string): RegExp =>
+	new RegExp(String.raw`[cC]ontainers(?:$|\[name=${container}\](?:$|\.(?:${containerInputs})))`, 'u');
+
 /** Follows mounts and variables to the keys that a container reads. Init containers often prepare files for it. */
 function listConfigSuspects(graph: ResourceGraph, workload: ApiObject, container: string | null): readonly Suspect[] {
 	const pod = getPodTemplate(workload);
@@ -67,8 +72,7 @@ export function listApplicationSuspects(
 	const graph = buildGraph(releases.flatMap(release => getStoredGraph(release).objects));
 	const document = releases[0] && findStoredDocument(releases[0], workload)?.value;
 	const stored = {...(isApiObject(document) && document), metadata: workload};
-	const name = container === null ? String.raw`[^\]]+` : toPattern(container);
-	const ownFields = new RegExp(String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.(?:${containerInputs})))`, 'u');
+	const ownFields = matchInputs(container === null ? anyName : toPattern(container));
 	// An operator can turn any field of a custom resource into an input.
 	const paths = 'spec' in getPodTemplate(stored) ? [ownFields, podInputs, podAnnotations] : [/^spec/u];
 	const inputs = [
@@ -86,8 +90,9 @@ export function listApplicationSuspects(
 		...text.split(/[^\w-]+/u),
 	]);
 	const neighbors = [
+		{resource: workload, path: matchInputs(anyName), isSidecar: true},
 		{resource: workload, path: workloadSettings},
-		...listConfigSuspects(graph, stored, null),
+		...listConfigSuspects(graph, stored, null).map(suspect => ({...suspect, isSidecar: true})),
 		...[...servers].flatMap(server => listServerSuspects(server, releases)),
 		...graph.objects
 			.map(object => getLiveObjectName(object))

@@ -28,21 +28,21 @@ import {thresholds} from './weights.ts';
 const isBaseline = ({revision}: DecodedRevision): boolean =>
 	revision.completed === true && revision.seenFailing === undefined;
 
+/** A controller, such as a Canary, also fails when the workload that it rolls out does not work. */
 function listSuspects(cause: Cause, revisions: readonly DecodedRevision[]): readonly ScopedSuspect[] {
 	const error = getError(cause);
 	const releases = revisions.map(({release}) => release);
-	return [
-		...cause.suspects,
-		...(error.isApplication ? listApplicationSuspects(cause.resource, error, releases) : []),
-	];
+	const workloads = error.isApplication ? [cause.resource] : (cause.controlled ?? []);
+	return [...cause.suspects, ...workloads.flatMap(workload => listApplicationSuspects(workload, error, releases))];
 }
 
 /** An edit of a neighbor counts only if the error points at that resource. */
 function listEditSuspects(facts: Facts, cause: Cause): readonly ScopedSuspect[] {
 	const words = new Set(getError(cause).text.split(/[^\w-]+/u));
 	return listSuspects(cause, listRecentRevisions(facts.history).slice(0, 1)).filter(
-		({relation, resource: {kind, name}}) =>
+		({relation, isSidecar = false, resource: {kind, name}}) =>
 			relation !== 'neighbor' ||
+			isSidecar ||
 			(kind === 'Service' && words.has(name)) ||
 			(kind.includes('Role') && words.has('forbidden')),
 	);
@@ -79,7 +79,12 @@ function findComparison(facts: Facts, cause: Cause, revisions: readonly DecodedR
 			return {baseline, ranked};
 		}
 
-		nearest ??= ranked.length === 0 ? null : {baseline, ranked};
+		// Routine changes yield to an earlier one that can break something.
+		const isBetter: boolean = nearest === null || (nearest.ranked[0]!.score === 0 && (ranked[0]?.score ?? 0) > 0);
+		if (ranked.length > 0 && isBetter) {
+			nearest = {baseline, ranked};
+		}
+
 		if (nearest !== null && getCreationTime(latest!) - getCreationTime(baseline) > maxFailureDelayMs) {
 			break;
 		}
@@ -116,8 +121,10 @@ function searchRevisions(facts: Facts, cause: Cause): Candidate | null {
 	const unfinished = findUnfinishedMigration(facts, baseline);
 	const isUnsafeDowngrade = migration !== null && changes.some(({path}) => path.endsWith('.image'));
 	// Of several candidates, or of routine changes, most are harmless, and none is offered for restoring.
+	const isRoutine = ranked[0]!.score === 0;
 	const isSingledOut =
-		changes.every(({confidence}) => confidence !== 'cannot-tell') || described.changedValueCount === 1;
+		!isRoutine &&
+		(changes.every(({confidence}) => confidence !== 'cannot-tell') || described.changedValueCount === 1);
 	const blame = {
 		changes,
 		edits: [],
@@ -130,6 +137,7 @@ function searchRevisions(facts: Facts, cause: Cause): Candidate | null {
 		}),
 		causedByRollback,
 		isByElimination: ranked[0]!.score < thresholds.likely,
+		isRoutine,
 	};
 	return {blame, weight: weighEvidence(cause, ranked[0]!), time: parseTimestamp(changes[0]!.time) ?? 0};
 }

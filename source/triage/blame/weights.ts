@@ -41,6 +41,8 @@ export const weights = {
 	kind: {setting: 3.5, image: 2, perLessSpecificPattern: -1},
 	/** Scales the mentions of a change to a server, sidecar or policy. */
 	neighborFactor: 0.5,
+	/** Scales the prior of a change to another container of the failing pod. */
+	sidecarFactor: 0.6,
 	/** The prior of a change that looks like a mistake. */
 	slip: 2.5,
 	/** The prior of an input of a failing container. */

@@ -43,6 +43,8 @@ export type Cause = {
 	readonly wasHealthy?: boolean;
 	/** Workloads that fail because of this cause. Their pod failures become its evidence. */
 	readonly explains?: readonly ResourceReference[];
+	/** The workloads that the failing resource scales or rolls out. */
+	readonly controlled?: readonly ResourceReference[];
 	/** The release states that this cause explains. */
 	readonly symptoms?: readonly RuleId[];
 	/** Pod failures with the same key are reported as one finding. */
@@ -108,6 +110,8 @@ export type Blame = {
 	readonly causedByRollback: boolean;
 	/** Nothing in the error points at the changes. */
 	readonly isByElimination?: boolean;
+	/** The changes rarely break anything. Their rollback is offered as a guess, but they are not blamed. */
+	readonly isRoutine?: boolean;
 	/** Set if the changes are to something that the failing workload calls, other than by a revision of its release. */
 	readonly server?: {
 		readonly resource: ResourceReference;

@@ -1,10 +1,9 @@
 /** What fails: in the release, on the way to it, and beside it. */
 import {isBatchKind} from '../../health/owned-pods.ts';
 import {evaluatePod, type EvaluatedPod} from '../../health/pods.ts';
-import {isPodActive, isPodReady, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {isPodReady, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getDesiredPods} from '../../kubernetes/workloads.ts';
-import {getTargetNamespace} from '../../release/history/identity.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {formatShortDuration, parseTimestamp} from '../../shared/time.ts';
@@ -14,6 +13,7 @@ import {findWorkload} from '../resources/lookup.ts';
 import type {Facts, ResourceReference, Workload, Failure} from '../types.ts';
 import {getPodOwner, getWideGraph, listCalls, referTo} from './calls.ts';
 import {endedBeforeLatestRevision} from './log-entries.ts';
+import {listNeighborPods} from './outside.ts';
 import {perFacts} from './per-facts.ts';
 import {findSymptomOf, listSymptoms, type Symptom} from './symptoms.ts';
 
@@ -154,10 +154,7 @@ const minUnreadyMs = 30_000;
 
 /** Lists the workloads in the release's namespace that it does not own, and that have pods that are not ready. */
 const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
-	const own = new Set(getWorkloads(facts).flatMap(({pods}) => pods ?? []));
-	const others = getWideGraph(facts)
-		.list('Pod', getTargetNamespace(facts.release))
-		.filter(pod => isPodActive(pod) && !own.has(pod));
+	const others = listNeighborPods(facts);
 	const describe = (pods: readonly ApiObject[]): readonly Failure[] => {
 		const resource = getPodOwner(pods[0]!);
 		const unready = pods.filter(pod => !isPodReady(pod)).map(pod => evaluatePod(pod, [], facts.now));

@@ -23,7 +23,11 @@ const maxChangedLines = 1000;
  * Without `relation`, the detector named the field. An `input` configures the failing container. A `neighbor` belongs
  * to something that the container talks to or shares its pod with, and is blamed only if the error points at it.
  */
-export type ScopedSuspect = Suspect & {readonly relation?: 'input' | 'neighbor'};
+export type ScopedSuspect = Suspect & {
+	readonly relation?: 'input' | 'neighbor';
+	/** A neighbor in the same pod shares its network and volumes, so it is a candidate whatever the error says. */
+	readonly isSidecar?: boolean;
+};
 
 /** One changed value, or one changed line of a multi-line value. It is redacted unless it is from a Secret. */
 type TextEdit = Sides<string | null> & {readonly line: number | null};

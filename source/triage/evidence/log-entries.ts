@@ -1,10 +1,19 @@
 import {parseLogEntries, type LogEntry} from '../../health/logs/entries.ts';
-import {findErrorTrend, isApplicationError, rejectsEveryRequest, type ErrorTrend} from '../../health/logs/trends.ts';
+import {
+	findErrorTrend,
+	isApplicationError,
+	rejectsEveryRequest,
+	isRoutine,
+	type ErrorTrend,
+} from '../../health/logs/trends.ts';
 import type {ContainerLog} from '../../health/types.ts';
 import {getContainerStartTime, getName} from '../../kubernetes/fields.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {getLastWriteTime} from '../resources/lookup.ts';
+import {isRollback} from '../revisions.ts';
 import type {Facts, Workload} from '../types.ts';
+import {listManualEdits} from './edits.ts';
 
 const parsedLogs = new WeakMap<ContainerLog, readonly LogEntry[]>();
 
@@ -18,7 +27,7 @@ export function getLogEntries(facts: Pick<Facts, 'redactor'>, log: ContainerLog)
 const logsWithErrors = new WeakMap<ContainerLog, boolean>();
 
 /** Redaction costs more than parsing, and most samples have nothing to quote. */
-export function hasErrors(log: ContainerLog): boolean {
+function hasErrors(log: ContainerLog): boolean {
 	const check = (entries: readonly LogEntry[]): boolean =>
 		entries.some(entry => isApplicationError(entry)) || rejectsEveryRequest(entries);
 	const result = logsWithErrors.get(log) ?? check(parseLogEntries(log.lines));
@@ -46,16 +55,61 @@ export function endedBeforeLatestRevision({history}: Facts, time: number | null,
 	return (began ?? 0) < created && time <= created + (last.took ?? 0) * 1000 + shutdownMs;
 }
 
-export type OngoingErrors = ErrorTrend & {readonly log: ContainerLog};
+export const longStandingMs = 24 * 60 * 60_000;
 
-/** Lists the ready containers of a workload that keep logging errors or failing requests. */
-export const listOngoingErrors = (facts: Facts, workload: Workload): readonly OngoingErrors[] =>
+/** What each log of a container had before the latest upgrade, or a day ago if that is later. */
+export function listEarlierLogs(
+	facts: Facts,
+	{logs = []}: Workload,
+	container: string,
+): ReadonlyArray<readonly LogEntry[]> {
+	const last = getLastRevision(facts.history);
+	// Errors that a rollback did not end are still an incident.
+	const changedAt = last === null || isRollback(last) ? null : parseTimestamp(last.created);
+	const cutoff = Math.max(changedAt ?? 0, (facts.now ?? 0) - longStandingMs);
+	return logs
+		.filter(({purpose, source}) => purpose !== 'failure' && source.container === container)
+		.map(log => getLogEntries(facts, log).filter(({time}) => time !== null && time < cutoff));
+}
+
+/** Whether the last day saw an upgrade, a manual edit, or a write to outside configuration. An install does not count. */
+function hasRecentChange(facts: Facts): boolean {
+	const last = getLastRevision(facts.history);
+	const configs = (facts.surroundings?.objects ?? []).filter(({kind}) => kind === 'Secret' || kind === 'ConfigMap');
+	const deployed = parseTimestamp(last?.created ?? null) ?? 0;
+	const times = [
+		last?.revision === 1 ? 0 : deployed,
+		...listManualEdits(facts).map(({blame}) => parseTimestamp(blame?.time ?? null) ?? 0),
+		...configs.map(live => getLastWriteTime({live})).filter(time => time > deployed),
+	];
+	return (facts.now ?? 0) - Math.max(...times) < longStandingMs;
+}
+
+const minAcceptedRequests = 5;
+
+/** Whether a log shows that the request that it ends with used to succeed. */
+function wasAccepted(entries: readonly LogEntry[]): boolean {
+	const requests = entries.filter(entry => !isRoutine(entry)).flatMap(({request}) => request ?? []);
+	const same = requests.filter(({path}) => path === requests.at(-1)!.path);
+	return same.slice(0, minAcceptedRequests).every(({status}) => status < 400);
+}
+
+/** `isPast` is set if the errors ended before the latest revision was deployed. */
+export type LogTrend = ErrorTrend & {readonly log: ContainerLog; readonly isPast: boolean};
+
+function findLogTrend(facts: Facts, workload: Workload, log: ContainerLog): LogTrend | null {
+	const startedAt = getStartTime(workload, log);
+	const earlierLogs = listEarlierLogs(facts, workload, log.source.container);
+	const entries = getLogEntries(facts, log);
+	// A server may turn clients away on purpose, so that is a failure only if it is new.
+	const expectsRejections =
+		!(wasAccepted(entries) || hasRecentChange(facts)) || earlierLogs.some(item => rejectsEveryRequest(item));
+	const trend = findErrorTrend(entries, {now: facts.now, startedAt, earlier: earlierLogs.flat(), expectsRejections});
+	return trend && {...trend, log, isPast: endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time, startedAt)};
+}
+
+/** Lists the errors and failed requests of each ready container of a workload. */
+export const listLogTrends = (facts: Facts, workload: Workload): readonly LogTrend[] =>
 	(workload.logs ?? [])
 		.filter(log => log.purpose === 'sample' && hasErrors(log))
-		.flatMap(log => {
-			const window = {now: facts.now, startedAt: getStartTime(workload, log)};
-			const trend = findErrorTrend(getLogEntries(facts, log), window);
-			const lastTime = trend?.errors.at(-1)!.time ?? null;
-			const isPast = endedBeforeLatestRevision(facts, lastTime, window.startedAt);
-			return trend?.isSustained && !isPast ? [{...trend, log}] : [];
-		});
+		.flatMap(log => findLogTrend(facts, workload, log) ?? []);

@@ -5,15 +5,19 @@ import {rankSupportingEntries} from '../../health/logs/supporting.ts';
 import {isRoutine} from '../../health/logs/trends.ts';
 import {mentionsError} from '../../health/logs/wording.ts';
 import type {ContainerLog} from '../../health/types.ts';
+import {isPodReady, getTransitionTime} from '../../kubernetes/fields.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
 import {chainComparisons} from '../../shared/format.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {toReference} from '../causes/cause.ts';
 import {getWorkloads} from '../facts/workloads.ts';
+import {getLastWriteTime} from '../resources/lookup.ts';
 import type {Facts, Workload, LogGroup} from '../types.ts';
+import {listCalls} from './calls.ts';
 import {getFailurePaths} from './failing.ts';
 import {endedBeforeLatestRevision, getLogEntries, getStartTime} from './log-entries.ts';
 import {findSymptomOf} from './symptoms.ts';
+import {getTimeline} from './timeline.ts';
 
 const weights = {
 	level: {error: 60, warning: 40, access: 0, info: 0},
@@ -57,7 +61,18 @@ type ContainerEntries = {
 	readonly hasExited: boolean;
 	readonly startedAt: number | null;
 	readonly supporting: readonly LogEntry[];
+	/** The times of the changes that may have ended its errors. Empty while the workload fails. */
+	readonly changeTimes: readonly number[];
 };
+
+/** Another release is read only during a failure, so its pods and Service stand for its changes. */
+function listChangeTimes(facts: Facts, workload: Workload): readonly number[] {
+	const ofServers = listCalls(facts, workload).flatMap(({service, pods}) => [
+		getLastWriteTime({live: service}),
+		...(pods ?? []).filter(pod => isPodReady(pod)).map(pod => getTransitionTime(pod, 'Ready')),
+	]);
+	return [...getTimeline(facts).map(({time}) => time), ...ofServers].filter(time => time !== null);
+}
 
 function readContainer(facts: Facts, workload: Workload, logs: readonly ContainerLog[]): ContainerEntries {
 	const read = (isBaseline: boolean): readonly LogEntry[] =>
@@ -81,6 +96,7 @@ function readContainer(facts: Facts, workload: Workload, logs: readonly Containe
 		hasExited: failure?.source.previous === true || container?.startedAt === null,
 		startedAt: getStartTime(workload, logs.find(({purpose}) => purpose !== 'baseline') ?? logs[0]!),
 		supporting: decisive === undefined ? [] : rankSupportingEntries(entries, decisive).slice(0, 3),
+		changeTimes: findSymptomOf(facts, workload) ? [] : listChangeTimes(facts, workload),
 	};
 }
 
@@ -88,6 +104,19 @@ function hasGoneSilent(facts: Facts, group: readonly LogEntry[]): boolean {
 	const times = group.flatMap(({time}) => time ?? []);
 	const longestGap = Math.max(0, ...times.map((time, index) => time - (times[index - 1] ?? time)));
 	return (facts.now ?? 0) - (times.at(-1) ?? Infinity) > Math.max(minSilenceMs, 3 * longestGap);
+}
+
+/** Requests that were under way, or that a Service still routes the old way, fail for a moment after a fix. */
+const maxSettleMs = 15_000;
+
+/** Whether errors began before a change and ended with it, and the container has logged something else since. */
+function endedWithChange(group: readonly LogEntry[], {changeTimes, current}: ContainerEntries): boolean {
+	const [first, last] = [group[0]!, group.at(-1)!];
+	return (
+		!isError(current.at(-1)!) &&
+		last !== current.at(-1) &&
+		changeTimes.some(time => (first.time ?? Infinity) < time && last.time! <= time + maxSettleMs)
+	);
 }
 
 function getNovelty(facts: Facts, first: LogEntry, {current, earlier}: ContainerEntries): LogGroup['status'] {
@@ -109,8 +138,12 @@ function getStatus(facts: Facts, group: readonly LogEntry[], container: Containe
 		return getTemplate(decisive) === getTemplate(first) ? status : 'current';
 	}
 
-	if (hasGoneSilent(facts, group) || (isError(last) && endedBeforeLatestRevision(facts, last.time, startedAt))) {
-		const isWork = !isError(last) && getLevel(last) !== 'warning';
+	const isWork = !isError(last) && getLevel(last) !== 'warning';
+	if (!isWork && (endedBeforeLatestRevision(facts, last.time, startedAt) || endedWithChange(group, container))) {
+		return 'past';
+	}
+
+	if (hasGoneSilent(facts, group)) {
 		const duration = (last.time ?? 0) - (first.time ?? 0);
 		return isWork && group.length >= 2 * minRecurringCount && duration >= minEarlierLogMs ? 'stopped' : 'past';
 	}

@@ -1,6 +1,15 @@
 /** The policies, quotas and webhooks that apply to the pods of a release. */
 import {appliesTo} from '../../graph/graph.ts';
-import {getLabels, getNamespace, getPodTemplate, listAt, objectAt, type Labels} from '../../kubernetes/fields.ts';
+import {
+	getLabels,
+	getNamespace,
+	getPodTemplate,
+	listAt,
+	objectAt,
+	isPodActive,
+	type Labels,
+} from '../../kubernetes/fields.ts';
+import {getTargetNamespace} from '../../release/history/identity.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {matchesWebhook} from '../collect/cluster-conditions.ts';
 import {getWorkloads} from '../facts/workloads.ts';
@@ -62,3 +71,11 @@ export const listOutsideActors = perFacts((facts): readonly ApiObject[] =>
 		getWorkloads(facts).flatMap(workload => listPodsOrTemplate(workload).slice(0, 1)),
 	).filter(object => !isInManifest(facts, referTo(object))),
 );
+
+/** Lists the active pods in the release's namespace that it does not own. */
+export function listNeighborPods(facts: Facts): readonly ApiObject[] {
+	const own = new Set(getWorkloads(facts).flatMap(({pods}) => pods ?? []));
+	return getWideGraph(facts)
+		.list('Pod', getTargetNamespace(facts.release))
+		.filter(pod => isPodActive(pod) && !own.has(pod));
+}

@@ -10,7 +10,7 @@ import {getLastRevision} from '../../release/history/revisions.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {evaluateWorkloadPods, getWorkloads, isSameResource} from '../facts/workloads.ts';
 import type {Facts, ResourceReference, Workload} from '../types.ts';
-import {getLogEntries, listOngoingErrors, type OngoingErrors} from './log-entries.ts';
+import {getLogEntries, listLogTrends, type LogTrend} from './log-entries.ts';
 import {perFacts} from './per-facts.ts';
 
 /** `earlier-error` is the oldest error of a log that was read only in part, so the failure may be older. */
@@ -25,7 +25,7 @@ export type Symptom = {
 	readonly workload: Workload;
 	/** The least healthy pod, or null if the pods are ready or missing. */
 	readonly pod: EvaluatedPod | null;
-	readonly errors: OngoingErrors | null;
+	readonly errors: LogTrend | null;
 	/** What the failing container logged about its failure. */
 	readonly messages: readonly string[];
 	readonly onset: Onset | null;
@@ -91,7 +91,7 @@ function dropIsolatedErrors(errors: readonly LogEntry[], entries: readonly LogEn
 }
 
 /** The errors begin after their last long pause, because a few retries at startup are not this failure. */
-function findErrorOnset({errors, log}: OngoingErrors, entries: readonly LogEntry[]): Onset | null {
+function findErrorOnset({errors, log}: LogTrend, entries: readonly LogEntry[]): Onset | null {
 	const times = dropIsolatedErrors(errors, entries).flatMap(({time}) => time ?? []);
 	const gaps = times.map((time, index) => time - (times[index - 1] ?? time));
 	const usualGap = gaps.toSorted((a, b) => a - b)[Math.floor(gaps.length * 0.75)] ?? 0;
@@ -141,9 +141,9 @@ function findSymptom(facts: Facts, workload: Workload): Symptom | null {
 		};
 	}
 
-	const [errors] = listOngoingErrors(facts, workload).toSorted(
-		(a, b) => Number(b.errors[0]!.request !== null) - Number(a.errors[0]!.request !== null),
-	);
+	const [errors] = listLogTrends(facts, workload)
+		.filter(({isSustained, isPast}) => isSustained && !isPast)
+		.toSorted((a, b) => Number(b.errors[0]!.request !== null) - Number(a.errors[0]!.request !== null));
 	if (errors === undefined) {
 		const isUnready = health.status === 'failed' || (health.status === 'progressing' && !isBatchKind(kind));
 		return isUnready ? {workload, pod: null, errors: null, messages: [], onset: null} : null;

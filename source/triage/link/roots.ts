@@ -18,10 +18,12 @@ const isBareStatus = ({code}: Cause): boolean => code === 'resource-not-ready';
 
 function isCauseOf(facts: Facts, cause: Cause, effect: Cause): boolean {
 	const explained = [...(cause.explains ?? []), ...(isBareStatus(effect) ? [cause.resource] : [])];
+	const isLinked =
+		explained.some(resource => isSameResource(resource, effect.resource)) ||
+		(cause.error !== undefined &&
+			(effect.controlled ?? []).some(workload => isSameResource(workload, cause.resource)));
 	return (
-		(cause.impact.level !== 'info' &&
-			isFailure(effect) &&
-			explained.some(resource => isSameResource(resource, effect.resource))) ||
+		(cause.impact.level !== 'info' && isFailure(effect) && isLinked) ||
 		subjects.some(({dependsOn}) => dependsOn?.(facts, effect, cause))
 	);
 }

@@ -28,13 +28,7 @@ function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advic
 		};
 	}
 
-	const isUnchanged = blame.changes.length === 0 && cause.rule === 'not-ready' && facts.history.revisions.length > 1;
-	return {
-		...recommendFix(facts, cause, blame),
-		avoid:
-			avoid ??
-			(isUnchanged ? ['Do not expect a rollback to help: no recent revision changed the failing fields.'] : []),
-	};
+	return {...recommendFix(facts, cause, blame), avoid: avoid ?? []};
 }
 
 /** The lock must be cleared first, so its options apply. A rollback is not retried while its target is failing. */

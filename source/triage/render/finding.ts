@@ -8,6 +8,7 @@ import {isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
 import type {Diagnosis} from '../link/types.ts';
 import {formatOperation} from '../revisions.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';
+import {explainSymptom} from './headline.ts';
 
 function formatTitle({history}: Facts, summary: string, {root, states}: Diagnosis): string {
 	const [state] = states;
@@ -74,12 +75,15 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		root.summary + (duplicateCount === 0 ? '' : `; same for ${formatCount(duplicateCount, 'other workload')}`);
 	const hasCode =
 		!root.isReleaseState || ((root.isRejection === true || code !== root.rule) && symptomOf === undefined);
+	// Only the first finding is a headline. The others are listed in a line each.
+	const explanation = diagnosis === all[0] ? explainSymptom(facts, diagnosis) : null;
+	const setting = root.setting ?? explanation?.setting;
 	const runTimes = [root, ...effects].flatMap(({survivedMs}) => survivedMs ?? []);
 	return {
 		row: rule,
 		severity,
 		confidence: state && isLock ? state.confidence : root.confidence,
-		title: formatTitle(facts, summary, diagnosis),
+		title: formatTitle(facts, summary + (explanation?.text ?? ''), diagnosis),
 		meaning:
 			state && (isLock || rule === 'hook-failed') ? `${impact.summary} ${state.impact.summary}` : impact.summary,
 		impact,
@@ -90,7 +94,7 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		...(symptomOf !== undefined && {symptomOf}),
 		...(upstream && {upstream}),
 		...(root.failsNextDeploy && {failsNextDeploy: true}),
-		...(root.setting && {setting: root.setting}),
+		...(setting && {setting}),
 		...(root.quote !== undefined && {quote: root.quote}),
 		...(isNote(diagnosis) && {isNote: true}),
 		...(runTimes.length > 0 && {survivedMs: Math.max(...runTimes)}),

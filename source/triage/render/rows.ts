@@ -236,19 +236,24 @@ function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 }
 
 function listSettingRows(scope: Scope): readonly Row[] {
-	const {outside = [], others = []} = Object.groupBy(scope.evidence.settings, ({topic}) =>
-		topic === 'outside' ? 'outside' : 'others',
+	const {
+		outside = [],
+		controller = [],
+		others = [],
+	} = Object.groupBy(scope.evidence.settings, ({topic}) =>
+		topic === 'outside' || topic === 'controller' ? topic : 'others',
 	);
 	const names = outside.map(({resource}) => formatResource(resource));
 	const text = `Applied to its pods from outside the release: ${joinWithAnd(names, scope.isFull ? Infinity : 3)}`;
 	return [
-		...others.map(({resource, summary, isMismatch, topic}, index): Row => {
+		...others.map(({resource, summary, isMismatch, isDecisive = false, topic}, index): Row => {
 			const isOwn = isSubject(scope, resource);
 			const isNamed = isOwn || topic === 'call' || topic === 'certificate';
 			const isAboutOther =
 				topic === 'call' ||
 				(topic === 'stale-config' && scope.evidence.failing.every(({type}) => type === 'neighbor'));
-			const isInHeadline = (isOwn || isAboutOther) && isMismatch && scope.finding?.setting === topic;
+			const isInHeadline =
+				(isOwn || isAboutOther) && (isMismatch || isDecisive) && scope.finding?.setting === topic;
 			return {
 				section: 'Settings',
 				priority: isInHeadline ? Infinity : (isMismatch ? 1.25 : 1.75) + (isOwn ? 0 : 1.5) + index / 4,
@@ -256,6 +261,11 @@ function listSettingRows(scope: Scope): readonly Row[] {
 			};
 		}),
 		...(names.length === 0 ? [] : [{section: 'Beside', priority: hasOwnProblem(scope) ? 7 : 0, text} as const]),
+		...controller.map(({summary}, index): Row => ({
+			section: 'Beside',
+			priority: hasOwnProblem(scope) || index > 2 ? Infinity : 1 + 3 * index,
+			text: summary,
+		})),
 	];
 }
 

@@ -4,8 +4,7 @@ import {listAddresses, listConfiguredAddresses, type Address} from '../../graph/
 import {hasPort, isHeadless} from '../../graph/ports.ts';
 import {listSelectedPods} from '../../graph/queries.ts';
 import type {ResourceGraph, NodeName} from '../../graph/types.ts';
-import {getName, textAt, timeAt, getNamespace} from '../../kubernetes/fields.ts';
-import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {getName, textAt, timeAt, getNamespace, getLabels} from '../../kubernetes/fields.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
 import {getTargetNamespace} from '../../release/history/identity.ts';
 import {getLastRevision} from '../../release/history/revisions.ts';
@@ -115,7 +114,7 @@ export function listChangedServers(facts: Facts, graph: ResourceGraph, workload:
 	const mayHaveChanged = ({live, pods}: Dependency): boolean =>
 		pods === null ||
 		pods.length === 0 ||
-		getLastWriteTime({...getLiveObjectName(live), live: live!}) >= deployed ||
+		getLastWriteTime({live: live!}) >= deployed ||
 		pods.some(pod => (timeAt(pod, 'metadata.creationTimestamp') ?? 0) >= deployed);
 	return graph
 		.edgesFrom(workload, 'address')
@@ -146,10 +145,15 @@ function resolveAddress(facts: Facts, graph: ResourceGraph, {host, port, service
 }
 
 /**
- * A release that deleted its only Service leaves no trace among the others, so the release of that name is asked. That
+ * A release that deleted its only Service leaves no trace among the others, so it is guessed from the name. That
  * costs a round trip, which is not spent on a host that the client's own latest revision introduced.
  */
-function guessUpstream(facts: Facts, {resource}: Cause, dependency: Dependency): Dependency {
+function guessUpstream(
+	facts: Facts,
+	{resource}: Cause,
+	dependency: Dependency,
+	pods: readonly ApiObject[],
+): Dependency {
 	const {service, live, upstream} = dependency;
 	const {namespace, name} = service;
 	if (live !== null || upstream !== null || namespace === null || name === facts.release.name) {
@@ -161,8 +165,11 @@ function guessUpstream(facts: Facts, {resource}: Cause, dependency: Dependency):
 	const client = graph?.find(resource);
 	const wasExternal =
 		client && graph?.edgesFrom(client, 'address').some(({to, targets}) => to.name === name && targets.length === 0);
+	const instance = pods
+		.map(pod => getLabels(pod)['app.kubernetes.io/instance'])
+		.find(label => label !== facts.release.name && name.startsWith(`${label}-`));
 	return wasExternal && !isInManifest(facts, service)
-		? {...dependency, upstream: {namespace, name}, isUpstreamGuess: true}
+		? {...dependency, upstream: {namespace, name: instance ?? name}, isUpstreamGuess: true}
 		: dependency;
 }
 
@@ -172,7 +179,12 @@ export function findDependencies(facts: Facts, cause: Cause, graph = getLiveGrap
 	const resolved = (named.length > 0 ? named : configured).flatMap(address => {
 		const isConfirmed = [named, configured].every(list => list.some(({host}) => host === address.host));
 		const dependency = resolveAddress(facts, graph, address);
-		return dependency === null ? [] : {...guessUpstream(facts, cause, dependency), isConfirmed};
+		return dependency === null
+			? []
+			: {
+					...guessUpstream(facts, cause, dependency, graph.list('Pod', dependency.service.namespace)),
+					isConfirmed,
+				};
 	});
 	if (named.length > 0 && resolved.length === 0) {
 		return configured

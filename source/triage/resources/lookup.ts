@@ -43,7 +43,7 @@ export const findWorkload = (facts: Facts, target: ResourceReference): Workload 
 	getWorkloads(facts).find(workload => isSameResource(workload, target));
 
 /** Returns when a field manager, or any if none is given, last changed a resource. */
-export const getLastWriteTime = ({live}: LiveResource, manager?: string): number =>
+export const getLastWriteTime = ({live}: Pick<LiveResource, 'live'>, manager?: string): number =>
 	Math.max(
 		...readManagedFields(live as JsonValue)
 			.filter(entry => entry.manager === (manager ?? entry.manager))

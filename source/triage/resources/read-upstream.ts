@@ -5,6 +5,7 @@ import type {ResourceGraph} from '../../graph/types.ts';
 import {prefetchHealthInputs, inspectHealth} from '../../health/collect.ts';
 import {mayHavePods} from '../../health/owned-pods.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
+import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {Cluster} from '../../kubernetes/types.ts';
 import {formatResourceAddress} from '../../manifest/address.ts';
 import type {ReleaseAddress} from '../../release/address.ts';
@@ -14,6 +15,30 @@ import type {CachedSession} from '../../session/types.ts';
 import {isMapping, type JsonValue, type ApiObject} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+
+const maxListedItems = 500;
+
+const serverKinds = commonChartKinds.filter(({apiVersion, kind}) => apiVersion === 'apps/v1' || kind === 'Service');
+
+/** Only a list without Helm's label shows that a server was deleted. Lists that fail or are cut short are left out. */
+async function listServers(
+	cluster: Cluster,
+	namespace: string,
+	signal: AbortSignal,
+): Promise<ReadonlyMap<string, readonly ApiObject[]>> {
+	const lists = await Promise.all(
+		serverKinds.map(async ({apiVersion, kind}) => {
+			const result = await cluster.list(
+				buildListQuery(apiVersion, kind, namespace, {limit: maxListedItems}),
+				signal,
+			);
+			return result.ok && result.value.length < maxListedItems
+				? [[kind, result.value.filter(item => isMapping(item))] as const]
+				: [];
+		}),
+	);
+	return new Map(lists.flat());
+}
 
 /**
  * Reads the records of a release while listing its resources, pods and logs.
@@ -34,7 +59,8 @@ export async function readUpstream(
 				? cluster.read(targets, readSignal)
 				: targets.map(target => {
 						const value = listed!.find(target);
-						return ok(value ? {found: 'here', value: value as JsonValue} : {found: 'unseen'});
+						const found = value === null ? 'absent' : 'unseen';
+						return ok(value ? {found: 'here', value: value as JsonValue} : {found});
 					}),
 		list: async (query, listSignal) => (listed === null ? cluster.list(query, listSignal) : notRead),
 		log: async (query, logSignal) => (listed === null ? cluster.log(query, logSignal) : notRead),
@@ -70,10 +96,16 @@ export async function readUpstream(
 		return marked.filter(object => isMapping(object));
 	}
 
-	const [loaded, objects] = await Promise.all([
+	const [loaded, objects, servers] = await Promise.all([
 		drainSteps(loadHistory(session, {namespace, name}, signal)),
 		readResources(),
+		listServers(cluster, namespace, signal),
 	]);
-	listed = buildGraph(objects);
+	listed = buildGraph([...objects, ...[...servers.values()].flat()], {
+		isAbsent: target =>
+			target.namespace === namespace &&
+			servers.has(target.kind) &&
+			serverKinds.some(({apiVersion}) => apiVersion === target.apiVersion),
+	});
 	return loaded.ok ? ok({loaded: loaded.value, session: gated}) : loaded;
 }

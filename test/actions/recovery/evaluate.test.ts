@@ -55,7 +55,12 @@ it.each([
 			`${new Date(base.now! - (age + 9 - index) * 1000).toISOString().replace('Z', '000000Z')} ERROR connection timed out`,
 	);
 	const resource = {kind: 'Deployment', namespace: 'shop', name: 'web'};
-	const workload = {...resource, health: {status: 'ready'}, pods: [], logs: [{lines}]};
+	const workload = {
+		...resource,
+		health: {status: 'ready'},
+		pods: [],
+		logs: [{lines, purpose: 'sample', source: {container: 'main'}}],
+	};
 	const facts = {...base, health: toKnown({objects: [], hooks: [], workloads: [workload]})};
 	const finding = {row: 'log-errors', severity: 'critical', cause: {resource}, evidence: [{kind: 'log'}]};
 	const symptoms = {findings: [], survivedSeconds: {}, podUids: []};

@@ -1,6 +1,6 @@
 /** The choice between the timeline's entries. `real-incidents.test.ts` has one between two releases. */
 import {describe, expect, it} from 'vitest';
-import {workload, type Manifest} from '../../support/builders/manifests.ts';
+import {resource, workload, type Manifest} from '../../support/builders/manifests.ts';
 import {wording} from '../../support/wording.ts';
 import {apiService, client, crash, envFields, observe, repeat, serve, timeout, withEnv, writtenBy} from './scene.ts';
 
@@ -71,4 +71,77 @@ it('does not blame the edit of a workload that is not on the path', async () => 
 	});
 	const errors = findings.filter(({row}) => row === 'log-errors');
 	expect(errors.map(({changes = []}) => changes)).toEqual([[]]);
+});
+
+describe('an error that names no change', () => {
+	const logs = {'web-0': repeat('FATAL assertion failed', 9981, 9981)};
+	const withSidecar = (annotation: string, image: string): Manifest =>
+		workload({
+			fate: annotation,
+			pod: {
+				containers: [
+					{name: 'main', image: 'web:1'},
+					{name: 'proxy', image},
+				],
+			},
+		});
+
+	it('is put down to the new image of a sidecar, not to an annotation', async () => {
+		const {findings} = await observe({
+			before: [withSidecar('a', 'proxy:1')],
+			live: crash(withSidecar('b', 'proxy:2')),
+			logs,
+		});
+		expect(findings[0]?.changes).toMatchObject([{after: 'proxy:2', confidence: 'cannot-tell'}]);
+	});
+
+	it('leaves a harmless change unmarked, and offers its rollback as a guess', async () => {
+		const {evidence, findings} = await observe({
+			before: [workload({fate: 'a'})],
+			live: crash(workload({fate: 'b'})),
+			logs,
+		});
+		expect(evidence.timeline.flatMap(({changes}) => changes)).toMatchObject([{isBlamed: false}]);
+		expect(findings[0]?.options).toMatchObject([{id: 'rollback', isGuess: true}]);
+	});
+
+	it('keeps several candidates out of the headline', async () => {
+		const {findings} = await observe({
+			before: [withEnv({MODE: 'safe'})],
+			live: crash(withEnv({MODE: 'turbo'}, {tag: '2'})),
+			logs,
+		});
+		expect(findings[0]?.changes).toHaveLength(2);
+		expect(findings[0]?.title).toBe(`${findings[0]?.cause?.summary}.`);
+	});
+});
+
+it('names the change that an error points at in the headline', async () => {
+	const {findings} = await observe({
+		before: [withEnv({MODE: 'safe'})],
+		live: crash(withEnv({MODE: 'turbo'}, {tag: '2'})),
+		logs: {'web-0': repeat("FATAL unknown mode 'turbo'", 9981, 9981)},
+	});
+	expect(findings[0]?.title).toEqual(wording('revision 2', 'safe'));
+});
+
+describe('a failed controller', () => {
+	const canary = resource('flagger.app/v1beta1', 'Canary', 'web', {
+		spec: {targetRef: {apiVersion: 'apps/v1', kind: 'Deployment', name: 'web'}},
+	});
+	const failed = {...canary, status: {conditions: [{type: 'Promoted', status: 'False', reason: 'Failed'}]}};
+	const before = [workload(), canary];
+
+	it('is put down to the change of its workload', async () => {
+		const {findings} = await observe({before, live: [...serve(workload({tag: '2'})), failed]});
+		expect(findings[0]).toMatchObject({
+			cause: {resource: {kind: 'Canary'}},
+			changes: [{resource: {kind: 'Deployment'}, after: 'example.test/web:2', confidence: 'likely'}],
+		});
+	});
+
+	it('follows from the failure of its workload', async () => {
+		const {findings} = await observe({before, live: [...crash(workload({tag: '2'})), failed]});
+		expect(findings.flatMap(({cause}) => cause?.code ?? [])).toEqual(['crash-loop']);
+	});
 });

@@ -98,3 +98,27 @@ describe('a server that rejects every request', () => {
 		expect(observed.status).not.toBe('failing');
 	});
 });
+
+it('calls errors past once the server is ready again and the client works', async () => {
+	const conditions = [{type: 'Ready', status: 'True', lastTransitionTime: at(9970)}];
+	const {evidence} = await observe({
+		live: serve(client),
+		outside: [apiService(), ...serve(workload({name: 'api'}), {status: {conditions}})],
+		logs: {
+			'web-0': [...repeat('INFO done', 9800, 9895), ...repeat(timeout, 9900, 9970), ...repeat('INFO done', 9975)],
+		},
+	});
+	expect(evidence.log.filter(({level}) => level === 'error')).toMatchObject([{status: 'past'}]);
+});
+
+it.each([
+	['has always rejected', 401, 0],
+	['used to accept', 200, 1],
+])(
+	'judges rejected requests that a server %s alike in the evidence and the findings',
+	async (_title, status, count) => {
+		const lines = [...repeat(request(status), 9700, 9795), ...repeat(request(401), 9800)];
+		const {evidence, findings} = await observe({live: serve(workload()), revisions: [{}], logs: {'web-0': lines}});
+		expect([evidence.failing.length, findings.length]).toEqual([count, count]);
+	},
+);

@@ -5,12 +5,7 @@ import {buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {detectFirst, formatResource, reportState} from '../../causes/cause.ts';
-import {
-	buildStatusEvidence,
-	createEvidence,
-	createRecordEvidence,
-	summarizeDescription,
-} from '../../causes/evidence.ts';
+import {buildStatusEvidence, createEvidence} from '../../causes/evidence.ts';
 import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
 import {describeUnreadyReason, findUnreadyResources} from '../live-state.ts';
 import {createFailureCause} from '../operations/failure.ts';
@@ -26,18 +21,6 @@ import {
 	getUnavailableWebhooks,
 } from './conditions.ts';
 
-const buildUnrecordedProblemEvidence = ({history}: Facts): readonly Evidence[] => {
-	const last = getLastRevision(history);
-	return last === null
-		? []
-		: [
-				createRecordEvidence(
-					last,
-					`${last.status ?? 'no status'}: ${summarizeDescription(last)}; the release records do not show this problem`,
-				),
-			];
-};
-
 /** Nothing can be created in a terminating namespace (verified on Kubernetes 1.37.2). */
 const checkTerminatingNamespace = (facts: Facts): readonly Cause[] => {
 	const state = getTerminatingNamespace(facts);
@@ -51,11 +34,7 @@ const checkTerminatingNamespace = (facts: Facts): readonly Cause[] => {
 		summary: `Namespace ${state.name} is being deleted, along with the release`,
 		meaning:
 			'The deletion cannot be canceled. Until it finishes, every install, upgrade and rollback in the namespace is rejected.',
-		evidence: [
-			...buildNamespaceEvidence(state),
-			...buildTerminatingEvidence(facts),
-			...buildUnrecordedProblemEvidence(facts),
-		],
+		evidence: [...buildNamespaceEvidence(state), ...buildTerminatingEvidence(facts)],
 		fixes: [
 			buildWaitOption(
 				hasFinalizers
@@ -98,7 +77,6 @@ const checkUnavailableWebhooks = (facts: Facts): readonly Cause[] => {
 		evidence: [
 			...unavailable.map(webhook => buildWebhookEvidence(webhook)),
 			...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
-			...buildUnrecordedProblemEvidence(facts),
 		],
 		fixes: [
 			buildWaitOption(

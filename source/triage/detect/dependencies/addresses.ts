@@ -12,6 +12,7 @@ import {getLiveGraph} from '../../resources/graphs.ts';
 import {findWorkload, isInManifest} from '../../resources/lookup.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {quoteEntries} from '../pods/crash-output.ts';
+import {cannotReach} from './clients.ts';
 import {explainFailure} from './explain-failure.ts';
 import {findLogEntry} from './log-search.ts';
 
@@ -31,7 +32,12 @@ export function traceToDnsPolicy(facts: Facts, cause: Cause, search: ChangeSearc
 					.edgesFrom(workload.live, 'address')
 					.find(({state}) => state === 'resolved')
 			: undefined;
-	if (edge === undefined || search.listLikelyChanges(cause).some(({path}) => !/dns|hostNetwork/u.test(path))) {
+	const isOtherError = cause.code === 'oom-killed' || (cause.quote !== undefined && !cannotReach(cause));
+	if (
+		edge === undefined ||
+		isOtherError ||
+		search.listLikelyChanges(cause).some(({path}) => !/dns|hostNetwork/u.test(path))
+	) {
 		return null;
 	}
 

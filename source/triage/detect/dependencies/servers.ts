@@ -18,7 +18,7 @@ import {
 	type Dependency,
 } from '../../resources/dependencies.ts';
 import {findStored, findWorkload, isInManifest} from '../../resources/lookup.ts';
-import type {Evidence, Facts, Option, Change, Finding} from '../../types.ts';
+import type {Facts, Option, Change, Finding} from '../../types.ts';
 import {buildChartFix, buildInspection, formatNames, formatResource, observe} from '../../causes/cause.ts';
 import {getLogEntries} from '../../evidence/log-entries.ts';
 import {isSameResource} from '../../facts/workloads.ts';
@@ -128,16 +128,6 @@ function findUpstreamFault(facts: Facts, client: Cause, dependency: Dependency, 
 	return {changes: upstream === null ? [] : listCloseChanges(client, upstream, search), target: null};
 }
 
-const describeEndpoints = ({service, pods}: Dependency): readonly Evidence[] =>
-	pods === null
-		? []
-		: [
-				observe(
-					service,
-					`${pods.filter(pod => isPodReady(pod)).length}/${pods.length} pods ready in namespace ${service.namespace}`,
-				),
-			];
-
 function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency, search: ChangeSearch): Cause | null {
 	const {service} = dependency;
 	const unreachable = findServiceProblem(client, dependency);
@@ -172,10 +162,8 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 		code,
 		rule: 'dependency-failed',
 		summary: `${formatResource(client.resource)} fails because ${server} ${state}${finding ? `: ${finding.cause!.summary}` : ''}`,
-		evidence: [
-			...describeEndpoints(dependency),
-			...(finding?.evidence.filter(({seen, revision}) => seen && revision === null) ?? []),
-		],
+		setting: 'call',
+		evidence: finding?.evidence.filter(({seen, revision}) => seen && revision === null) ?? [],
 		fixes: compact([offerServerFix(facts, dependency, code, target)]),
 		changes,
 		avoid: isServerAtFault ? [`Do not roll back ${facts.release.name}: the cause is outside this release.`] : [],

@@ -71,7 +71,7 @@ function detectSharedClaim(facts: Facts, {cause, text, pod, claim}: ClaimFailure
 
 /** Errors about stored files: a full disk, damaged data or a leftover lock. */
 const storedDataErrorPattern =
-	/no space left|disk (?:is )?full|quota exceeded|corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed|(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iu;
+	/no space left|disk (?:is )?full|disk quota exceeded|corrupt|bad file format|wrong signature|invalid (?:magic|checksum)|valid checkpoint|image is malformed|(?:lock|pid) ?file .*(?:exists|is empty)|stale (?:lock|pid)/iu;
 
 function detectUnusableData({cause, text, pod, claim}: ClaimFailure, search: ChangeSearch): Cause | null {
 	const isFileMode = fileModeErrorPattern.test(text);

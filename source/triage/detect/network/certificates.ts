@@ -56,7 +56,6 @@ function checkCertificate(facts: Facts, certificate: UsedCertificate, now: numbe
 				: [],
 		fixes: isInManifest(facts, resource) ? [buildChartFix('Upgrade with a new certificate')] : [],
 		explains: failing,
-		avoid: [],
 	});
 }
 

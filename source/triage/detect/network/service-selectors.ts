@@ -5,7 +5,6 @@ import {isBuiltInGroup} from '../../../health/owned-pods.ts';
 import {getLabels, getPodTemplate, isPodReady, listAt, mapAt} from '../../../kubernetes/fields.ts';
 import {getApiGroup} from '../../../kubernetes/resource-name.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {buildKubectlCommand} from '../../options/options.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {
 	findStored,
@@ -17,7 +16,6 @@ import {
 import type {Facts, Workload} from '../../types.ts';
 import {
 	buildChartFix,
-	buildInspection,
 	buildPatchFix,
 	createCause,
 	formatLabels,
@@ -182,13 +180,8 @@ export function detectEmptySelector(facts: Facts, service: Service): Cause | nul
 					['spec', 'selector'],
 					corrected,
 				]),
-			elected.length > 0
-				? buildInspection(
-						'Show the labels of the pods',
-						buildKubectlCommand(facts, ['get', 'pods', '--show-labels'], namespace),
-						'The selector uses a label that is not in the pod template and may be set at run time.',
-					)
-				: buildChartFix(`Make the selector of ${formatResource(service)} match the pod labels`),
+			elected.length === 0 &&
+				buildChartFix(`Make the selector of ${formatResource(service)} match the pod labels`),
 		],
 	});
 }

@@ -5,7 +5,7 @@ import type {Detector} from '../../causes/types.ts';
 import {hasLoadBalancerAddress, isTerminating, textAt} from '../../../kubernetes/fields.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {isPastGracePeriod, listReleaseResources, listWarnings} from '../../resources/lookup.ts';
-import {createCause, formatResource, observe, quoteEvent, suspect} from '../../causes/cause.ts';
+import {createCause, formatResource, quoteEvent, suspect} from '../../causes/cause.ts';
 import {detectNetworkPolicyBlock, detectWrongTargetPort} from './service-ports.ts';
 import {detectEmptySelector, detectOverbroadSelector} from './service-selectors.ts';
 import {listServingWorkloads} from './service.ts';
@@ -68,11 +68,7 @@ export const detectPendingLoadBalancers: Detector = facts =>
 				level: 'degraded',
 				summary: 'It is unreachable through a load balancer, and Helm 3 times out waiting for the address.',
 			},
-			evidence: [
-				event === undefined
-					? observe(service, 'EXTERNAL-IP is pending; the cluster may have no load balancer controller')
-					: quoteEvent(event),
-			],
+			evidence: [event && quoteEvent(event)],
 			suspects: [suspect(service, /^(?:spec\.(?:type|loadBalancer|ports)|metadata\.annotations)/u)],
 			explains: [service],
 		});

@@ -18,7 +18,7 @@ const rejectedCertificatePattern =
 function detectOldCertificate(facts: Facts, webhook: ReleaseResource, workload: Workload): Cause | null {
 	const graph = getLiveGraph(facts);
 	const isOlder = (secret: ApiObject): boolean => {
-		const written = getLastWriteTime({...getLiveObjectName(secret), live: secret});
+		const written = getLastWriteTime({live: secret});
 		return (workload.pods ?? []).some(pod =>
 			listConfigUses(pod, getLiveObjectName(secret)).some(
 				({container}) => (getContainerStartTime(pod, container) ?? Infinity) < written,

@@ -1,33 +1,27 @@
 /** Finds workloads whose pods are ready but do not work. */
-import {groupByTemplate, type LogEntry} from '../../../health/logs/entries.ts';
+import {groupByTemplate} from '../../../health/logs/entries.ts';
 import {findSupport, listSuccesses, type Support} from '../../../health/logs/support.ts';
 import {isError} from '../../../health/logs/errors.ts';
-import {
-	continuesTrend,
-	isRoutine,
-	findErrorTrend,
-	isApplicationError,
-	rejectsEveryRequest,
-	type ErrorTrend,
-} from '../../../health/logs/trends.ts';
+import {continuesTrend, isRoutine, isApplicationError, type ErrorTrend} from '../../../health/logs/trends.ts';
 import type {ContainerLog} from '../../../health/types.ts';
 import {isPodReady} from '../../../kubernetes/fields.ts';
-import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
+import {formatShortDuration} from '../../../shared/time.ts';
 import {findDependencies} from '../../resources/dependencies.ts';
-import {isRollback} from '../../revisions.ts';
 import type {Facts, Workload} from '../../types.ts';
 import {createCause, formatResource} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
 import {joinEntries, quoteEntries, shortenError, summarizeLogError} from './crash-output.ts';
-import {getTimeline} from '../../evidence/timeline.ts';
 import {findSymptomOf} from '../../evidence/symptoms.ts';
-import {endedBeforeLatestRevision, getLogEntries, getStartTime, hasErrors} from '../../evidence/log-entries.ts';
+import {
+	getLogEntries,
+	listEarlierLogs,
+	listLogTrends,
+	longStandingMs,
+	type LogTrend,
+} from '../../evidence/log-entries.ts';
 import {offerFsGroup} from './fixes.ts';
-
-const longStandingMs = 24 * 60 * 60_000;
 
 type Sample = {
 	readonly log: ContainerLog;
@@ -42,17 +36,6 @@ type Sample = {
 	readonly isDown: boolean;
 };
 
-/** What each log of a container had before the latest upgrade, or a day ago if that is later. */
-function listEarlierLogs(facts: Facts, {logs = []}: Workload, container: string): ReadonlyArray<readonly LogEntry[]> {
-	const last = getLastRevision(facts.history);
-	// Errors that a rollback did not end are still an incident.
-	const changedAt = last === null || isRollback(last) ? null : parseTimestamp(last.created);
-	const cutoff = Math.max(changedAt ?? 0, (facts.now ?? 0) - longStandingMs);
-	return logs
-		.filter(({purpose, source}) => purpose !== 'failure' && source.container === container)
-		.map(log => getLogEntries(facts, log).filter(({time}) => time !== null && time < cutoff));
-}
-
 const minFailedRequests = 5;
 const minFailedShare = 0.9;
 
@@ -65,28 +48,11 @@ function failsEveryRequest(facts: Facts, {logs = []}: Workload, {source}: Contai
 	return failed.length >= Math.max(minFailedRequests, minFailedShare * requests.length);
 }
 
-/** What a release has done since its installation is not known to be a change for the worse. */
-const hasRecentChange = (facts: Facts): boolean =>
-	getTimeline(facts).some(
-		entry =>
-			(entry.source !== 'revision' || entry.baseline !== null) &&
-			(facts.now ?? 0) - (entry.time ?? 0) < longStandingMs,
-	);
-
-function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sample | null {
-	const startedAt = getStartTime(workload, log);
+function evaluateSample(facts: Facts, workload: Workload, {log, isPast, ...trend}: LogTrend): Sample {
 	const earlierLogs = listEarlierLogs(facts, workload, log.source.container);
 	const entries = getLogEntries(facts, log);
-	// A server may turn clients away on purpose, so that is a failure only if it is new.
-	const expectsRejections = !hasRecentChange(facts) || earlierLogs.some(item => rejectsEveryRequest(item));
-	const trend = findErrorTrend(entries, {now: facts.now, startedAt, earlier: earlierLogs.flat(), expectsRejections});
-	if (trend === null) {
-		return null;
-	}
-
 	const earlier = earlierLogs.find(item => continuesTrend(trend, item));
 	const earlierSince = earlier?.find(entry => isApplicationError(entry))?.time ?? null;
-	const isPast = endedBeforeLatestRevision(facts, trend.errors.at(-1)!.time, startedAt);
 	const support = trend.isSustained && !isPast ? findSupport(trend, entries, earlierLogs) : null;
 	// Old errors are still an incident if little else happens, unless the application has lived with them for a day.
 	const isOutage =
@@ -100,9 +66,7 @@ function evaluateSample(facts: Facts, workload: Workload, log: ContainerLog): Sa
 }
 
 function findWorstSample(facts: Facts, workload: Workload): Sample | undefined {
-	const samples = (workload.logs ?? [])
-		.filter(log => log.purpose === 'sample' && hasErrors(log))
-		.flatMap(log => evaluateSample(facts, workload, log) ?? []);
+	const samples = listLogTrends(facts, workload).map(trend => evaluateSample(facts, workload, trend));
 	const sustained = samples.filter(({trend}) => trend.isSustained);
 	return sustained.find(({support}) => support !== null) ?? sustained[0] ?? samples[0];
 }
@@ -197,7 +161,7 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 		],
 
 		...(impact.level === 'info'
-			? {recommended: null, avoid: []}
+			? {recommended: null}
 			: {
 					error,
 					fixes: [offerFsGroup(facts, workload, error)],

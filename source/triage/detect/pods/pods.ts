@@ -268,7 +268,6 @@ function diagnoseStart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 		],
 		recommended: 'wait',
 		symptoms: unreadySymptoms,
-		avoid: [],
 	});
 }
 
@@ -286,7 +285,6 @@ function reportRestart(facts: Facts, workload: Workload, pod: EvaluatedPod): Cau
 		survivedMs: pod.survivedMs,
 		fixes: [],
 		recommended: null,
-		avoid: [],
 	});
 }
 

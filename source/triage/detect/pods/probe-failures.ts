@@ -1,17 +1,14 @@
 import type {LogEntry} from '../../../health/logs/entries.ts';
-import {isError} from '../../../health/logs/errors.ts';
 import {getProbePort, getProbeTiming, isConnectionFailure} from '../../../health/probes.ts';
 import type {ContainerContext, PodProblem, ProbeType} from '../../../health/types.ts';
 import {objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {isApiObject, type ApiObject, type Mapping} from '../../../shared/json.ts';
 import {formatShortDuration} from '../../../shared/time.ts';
+import {listeningPattern, wasStillStarting} from '../../evidence/slow-start.ts';
 import type {ValueEdit} from '../../options/value-edits.ts';
 import {capture} from './placement-failures.ts';
 import type {PodFailure, SettingFix} from '../../causes/types.ts';
-
-const listeningPattern =
-	/\b(?:listen\w*|serving|(?:running|started) (?:on|at|(?=.*\bport\b)\w+))\b.*?(?:port\W{1,5}|:|\bon )(\d{2,5})(?![\d:]|\.\d)/iu;
 
 /** Completes "fails its readiness probe", as in ` on port 80, path /healthz`. */
 function describeTarget(container: ApiObject, type: ProbeType): string {
@@ -50,24 +47,6 @@ export function suggestPort(
 			},
 		],
 	};
-}
-
-/**
- * Whether the container logs its start until the probe may kill it. Later lines may be about the shutdown. The log is
- * that of the current run if the node has removed the previous one.
- */
-function wasStillStarting(
-	{spec, startedAt, lastRun}: ContainerContext,
-	type: ProbeType,
-	log: readonly LogEntry[],
-): boolean {
-	const {minBudget} = getProbeTiming(spec, type);
-	const start = (log[0]?.time ?? 0) >= (startedAt ?? Infinity) ? startedAt : lastRun?.startedAt;
-	const elapsed = log.map(({time}) => (time ?? -Infinity) - (start ?? Infinity));
-	return (
-		elapsed.some(time => time > minBudget / 3 && time < minBudget) &&
-		!log.some(entry => isError(entry) || entry.request !== null || listeningPattern.test(entry.message))
-	);
 }
 
 const killDelayMs = 3000;

@@ -1,12 +1,11 @@
 import {Buffer} from 'node:buffer';
 import {listClaimNames} from '../../../graph/claims.ts';
 import {readConfigData, listConfigUses} from '../../../graph/config.ts';
-import {getContainers, getName, getPodTemplate, isPodReady, textAt} from '../../../kubernetes/fields.ts';
+import {getContainers, getPodTemplate, isPodReady, textAt} from '../../../kubernetes/fields.ts';
 import {getLastRevision, getRollbackTarget} from '../../../release/history/revisions.ts';
 import type {Revision} from '../../../release/history/types.ts';
 import {readChartFiles} from '../../../release/record/chart-files.ts';
 import type {ApiObject} from '../../../shared/json.ts';
-import {formatUtcTime} from '../../../shared/time.ts';
 import {
 	isSettled,
 	listChangedKeys,
@@ -17,7 +16,7 @@ import {
 import {authenticationErrorPattern} from '../../facts/failure-kinds.ts';
 import {buildRollbackOption, buildTriageCommand} from '../../options/options.ts';
 import {findStored, getPreviousRevision, listReleaseResources, type ReleaseResource} from '../../resources/lookup.ts';
-import type {Evidence, Facts, Option, ResourceReference, Workload} from '../../types.ts';
+import type {Facts, Option, ResourceReference, Workload} from '../../types.ts';
 import {
 	buildChartFix,
 	buildFix,
@@ -32,12 +31,6 @@ import {detectPodFailures} from '../pods/pods.ts';
 import {getWorkloads, isSameResource} from '../../facts/workloads.ts';
 import type {Cause, Detector, ChangeSearch} from '../../causes/types.ts';
 import {buildDeletePodFix} from './rollouts.ts';
-
-const describeStaleUse = ({pod, started, readRevision, workload}: UnreadWrite): Evidence =>
-	observe(
-		workload,
-		`pod ${getName(pod)} has run since ${formatUtcTime(started)} and read the data of revision ${readRevision?.revision}`,
-	);
 
 const randomFunctionPattern = /\b(?:rand(?:AlphaNum|Alpha|Numeric|Ascii|Bytes)|uuidv4)\b/u;
 
@@ -149,7 +142,6 @@ function detectRegeneratedSecret(
 				secret,
 				`${formatNames(keys)} changed after revision ${since.revision}, but no chart value supplies the new data`,
 			),
-			...holders.slice(0, 2).map(use => describeStaleUse(use)),
 			...persistent.map(workload =>
 				observe(workload, 'has a persistent volume that may have been initialized with the old value'),
 			),
@@ -214,10 +206,7 @@ function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: rea
 					summary:
 						'The mounted files are updated, but the application needs a restart unless it reloads them.',
 				},
-		evidence: [
-			observe(config, `${formatNames(uses.flatMap(({keys}) => keys))} changed`),
-			...uses.slice(0, 2).map(use => describeStaleUse(use)),
-		],
+		evidence: [observe(config, `${formatNames(uses.flatMap(({keys}) => keys))} changed`)],
 		fixes: [
 			buildReloadFix(facts, uses),
 			buildChartFix(

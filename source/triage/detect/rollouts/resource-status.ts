@@ -1,6 +1,7 @@
 import {isResourceIgnored} from '../../../drift/ignore.ts';
 import {isPersonManager} from '../../../drift/managed-fields/managers.ts';
 import type {ObjectDrift} from '../../../drift/types.ts';
+import {listEdges} from '../../../graph/graph.ts';
 import {isHeadless} from '../../../graph/ports.ts';
 import {formatStatusReason} from '../../../health/messages.ts';
 import {isBuiltInGroup} from '../../../health/owned-pods.ts';
@@ -16,7 +17,7 @@ import {listSymptoms} from '../../evidence/symptoms.ts';
 import {getLiveGraph, getStoredGraph} from '../../resources/graphs.ts';
 import {findWorkload} from '../../resources/lookup.ts';
 import type {Facts} from '../../types.ts';
-import {buildPatchFix, createCause, formatResource, observe, suspect} from '../../causes/cause.ts';
+import {buildPatchFix, createCause, formatResource, observe, suspect, toReference} from '../../causes/cause.ts';
 import {createEvidence} from '../../causes/evidence.ts';
 import {unreadySymptoms} from '../pods/pods.ts';
 import {wasDeletedByPlan} from '../../facts/unfinished-plan.ts';
@@ -78,12 +79,6 @@ function findManualOutage(facts: Facts, resource: ObjectDrift): Cause | null {
 			code: 'scaled-to-zero',
 			summary: `${name} was scaled to 0 replicas outside Helm`,
 			impact: {level: 'outage', summary: 'It runs no pods.'},
-			evidence: [
-				observe(
-					resource,
-					`spec.replicas is 0, but the manifest ${isDeclared ? `has ${scaling.before}` : 'does not set it'}`,
-				),
-			],
 			fixes: [
 				isDeclared
 					? offerEditRevert(facts, [resource])
@@ -156,6 +151,9 @@ function findFailedStatus(facts: Facts, resource: ObjectDrift): Cause | null {
 			...health.events.slice(0, 2).map(event => createEvidence(`${event.reason}: ${event.message}`, name)),
 		],
 		suspects: [suspect(resource, /^spec/u)],
+		controlled: listEdges(live, 'controls')
+			.filter(({to}) => findWorkload(facts, to))
+			.map(({to}) => toReference(to)),
 		symptoms: isReady ? [] : unreadySymptoms,
 	});
 }

@@ -2,13 +2,13 @@ import {listClaimMounts} from '../../../graph/claims.ts';
 import {getContainers, getPodTemplate} from '../../../kubernetes/fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {isApiObject} from '../../../shared/json.ts';
-import {createCause, formatResource, observe, suspect, buildChartFix} from '../../causes/cause.ts';
+import {createCause, formatResource, suspect, buildChartFix} from '../../causes/cause.ts';
 import type {Detector} from '../../causes/types.ts';
 import {listSymptoms} from '../../evidence/symptoms.ts';
 import {mentionsPath} from '../../facts/failure-kinds.ts';
 import {getWorkloads} from '../../facts/workloads.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
-import {findStored, getPreviousRevision} from '../../resources/lookup.ts';
+import {findStored} from '../../resources/lookup.ts';
 import {isRollback} from '../../revisions.ts';
 
 /** A database that loses its mount starts with an empty directory, and is ready. */
@@ -47,12 +47,6 @@ export const detectUnmountedClaims: Detector = facts => {
 						summary:
 							'The application does not see its stored data, and what it writes there now is lost with the pod.',
 					},
-					evidence: [
-						observe(
-							workload,
-							`container ${lost.container} mounted the claim in revision ${getPreviousRevision(facts.history)?.revision}`,
-						),
-					],
 					suspects: [suspect(workload, /\.volume(?:Mount)?s\b/u)],
 					fixes: [buildChartFix(`Mount ${formatResource(claim)} again`)],
 					caution: `First copy what was written to ${lost.path} since the upgrade: it is lost with the pod.`,

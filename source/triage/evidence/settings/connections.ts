@@ -130,6 +130,7 @@ function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setti
 			resource: toReference(workload),
 			summary: `${workload.name} ${verb} ${formatResource(referTo(call.service))}, which ${mismatch ?? describeEndpoints(call)}`,
 			isMismatch: mismatch !== null,
+			isDecisive: failed.includes(call) && (mismatch !== null || call.pods?.length === 0),
 		};
 	});
 }
@@ -150,8 +151,16 @@ export function describeResolver(facts: Facts, {workload, messages}: Symptom): r
 		isOnHostNetwork && 'hostNetwork',
 		servers.length > 0 && `nameserver ${servers.join(', ')}`,
 	]);
-	const summary = `Resolves names with ${joinWithAnd(parts)}`;
-	return [{topic: 'resolver', resource: toReference(workload), summary, isMismatch: false}];
+	const summary = `It resolves names with ${joinWithAnd(parts)}`;
+	return [
+		{
+			topic: 'resolver',
+			resource: toReference(workload),
+			summary,
+			isMismatch: false,
+			isDecisive: policy !== 'ClusterFirstWithHostNet',
+		},
+	];
 }
 
 /** Kubernetes gives every pod variables for the Services of its namespace, which can collide with a program's own. */
@@ -162,7 +171,7 @@ export function describeServiceLinks(facts: Facts, {workload, messages}: Symptom
 		const variable = `${getName(service).toUpperCase().replaceAll('-', '_')}_PORT`;
 		const summary = `Kubernetes sets ${variable} to ${value}… for ${formatResource(referTo(service))}, because enableServiceLinks is not false`;
 		return messages.some(message => message.includes(value))
-			? {topic: 'service-link', resource: toReference(workload), summary, isMismatch: false}
+			? {topic: 'service-link', resource: toReference(workload), summary, isMismatch: false, isDecisive: true}
 			: [];
 	});
 }

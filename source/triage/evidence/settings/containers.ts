@@ -9,6 +9,8 @@ import {formatShortDuration} from '../../../shared/time.ts';
 import {formatResource, toReference} from '../../causes/cause.ts';
 import {listPaths, mentionsPath} from '../../facts/failure-kinds.ts';
 import type {Facts, Setting} from '../../types.ts';
+import {getLogEntries} from '../log-entries.ts';
+import {wasStillStarting} from '../slow-start.ts';
 import type {Symptom} from '../symptoms.ts';
 import {getTimeline} from '../timeline.ts';
 
@@ -23,7 +25,7 @@ function findContainer({workload, pod: evaluated, errors}: Symptom): FailingCont
 
 const formatSeconds = (milliseconds: number): string => `${Math.round(milliseconds / 1000)}s`;
 
-export function describeProbe(_facts: Facts, {workload, pod}: Symptom): readonly Setting[] {
+export function describeProbe(facts: Facts, {workload, pod}: Symptom): readonly Setting[] {
 	const type = (['liveness', 'startup'] satisfies ProbeType[]).find(item => pod?.problem?.code === `${item}-probe`);
 	const container = pod?.containers.find(({name}) => name === pod.container);
 	// More time does not help a probe that the application rejects.
@@ -42,9 +44,11 @@ export function describeProbe(_facts: Facts, {workload, pod}: Symptom): readonly
 		`The ${type}Probe allows about ${formatSeconds(budget)}${type === 'liveness' ? `, ${startup}` : ''}`,
 		typeof lastRun?.durationMs === 'number' && `the last run ended after ${formatSeconds(lastRun.durationMs)}`,
 	];
-	return [
-		{topic: 'probe', resource: toReference(workload), summary: parts.filter(Boolean).join('; '), isMismatch: false},
-	];
+	// Otherwise the probe may have passed for a while, or may never pass however long it waits.
+	const log = workload.logs?.find(({purpose}) => purpose === 'failure');
+	const isDecisive = log !== undefined && wasStillStarting(container, type, getLogEntries(facts, log));
+	const summary = parts.filter(Boolean).join('; ');
+	return [{topic: 'probe', resource: toReference(workload), summary, isMismatch: false, isDecisive}];
 }
 
 /** Matches `open /data/db: permission denied`, but not `permission denied for table items`. */
@@ -85,7 +89,7 @@ export function describeUser(_facts: Facts, symptom: Symptom): readonly Setting[
 	);
 	const path = mounted ?? paths.at(-1);
 	const parts = [
-		`Runs as ${user === null ? "the image's user" : `user ${user}`}, ${group === null ? 'without fsGroup' : `with fsGroup ${group}`}`,
+		`It runs as ${user === null ? "the image's user" : `user ${user}`}, ${group === null ? 'without fsGroup' : `with fsGroup ${group}`}`,
 		path !== undefined && describeMount(container, path),
 	];
 	return [
@@ -94,6 +98,7 @@ export function describeUser(_facts: Facts, symptom: Symptom): readonly Setting[
 			resource: toReference(symptom.workload),
 			summary: parts.filter(Boolean).join('; '),
 			isMismatch: false,
+			isDecisive: mounted !== undefined || (path !== undefined && user !== null),
 		},
 	];
 }

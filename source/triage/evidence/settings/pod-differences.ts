@@ -83,6 +83,13 @@ export function describePodDifferences(facts: Facts, symptom: Symptom): readonly
 			resource: toReference(symptom.workload),
 			summary: [summary, describeMutators(facts, symptom, differences)].filter(Boolean).join('; '),
 			isMismatch: differences[0]!.before !== null,
+			isDecisive: differences.some(
+				({path, before}) =>
+					before !== null &&
+					(path.at(-1) === 'image'
+						? symptom.pod?.problem?.code === 'image-pull'
+						: !path.includes('resources')),
+			),
 		},
 	];
 }

@@ -1,6 +1,7 @@
 /** Where the resources and permissions that a failing workload lacks are declared. */
 import {listBindings} from '../../../graph/permissions.ts';
 import type {Edge} from '../../../graph/types.ts';
+import type {Hook} from '../../../helm/types.ts';
 import {getNamespace, listAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
@@ -57,11 +58,14 @@ export function describePermissions(facts: Facts, {workload, messages}: Symptom)
 	return [{topic: 'permissions', resource: toReference(workload), summary, isMismatch: false}];
 }
 
-function findDeclaration(facts: Facts, target: ResourceReference): string {
-	const last = getLastRevision(facts.history);
-	const hook = last?.record.decoded?.release?.hooks.find(
+const findHook = ({history}: Facts, target: ResourceReference): Hook | undefined =>
+	getLastRevision(history)?.record.decoded?.release?.hooks.find(
 		({kind, name}) => kind === target.kind && name === target.name,
 	);
+
+function findDeclaration(facts: Facts, target: ResourceReference): string {
+	const last = getLastRevision(facts.history);
+	const hook = findHook(facts, target);
 	if (hook !== undefined) {
 		const hasRun = findStartedHooks(facts.history, last!, hook.events).includes(hook);
 		const policy = hook.deletePolicies.length === 0 ? '' : `, deleted on ${hook.deletePolicies.join(', ')}`;
@@ -93,5 +97,6 @@ export function describeMissingReferences(facts: Facts, {workload, pod}: Symptom
 		resource: toReference(workload),
 		summary: `The missing ${name} ${findDeclaration(facts, target)}`,
 		isMismatch: true,
+		isDecisive: findHook(facts, target) !== undefined,
 	}));
 }

@@ -5,9 +5,11 @@ import type {Facts, Setting} from '../../types.ts';
 import {referTo} from '../calls.ts';
 import {listCertificates} from '../certificates.ts';
 import {listOutsideActors} from '../outside.ts';
+import {perFacts} from '../per-facts.ts';
 import {listSymptoms} from '../symptoms.ts';
 import {describeCalls, describeResolver, describeServiceLinks} from './connections.ts';
 import {describeProbe, describeReplacement, describeUser} from './containers.ts';
+import {describeControllers} from './controllers.ts';
 import {describePodDifferences} from './pod-differences.ts';
 import {describeMissingReferences, describePermissions} from './references.ts';
 import {describeUnreadWrites} from './unread-writes.ts';
@@ -59,10 +61,11 @@ const describeOutsideActors = (facts: Facts): readonly Setting[] =>
 		isMismatch: false,
 	}));
 
-export const listSettings = (facts: Facts): readonly Setting[] => [
+export const listSettings = perFacts((facts): readonly Setting[] => [
 	...listSymptoms(facts).flatMap(symptom => symptomRules.flatMap(describe => describe(facts, symptom))),
 	...describeUnreadWrites(facts),
 	...describeCalls(facts),
 	...describeCertificates(facts),
 	...describeOutsideActors(facts),
-];
+	...describeControllers(facts),
+]);
