@@ -10,6 +10,7 @@ import {loadHistory} from '../../source/session/load-history.ts';
 import {asMapping} from '../../source/shared/json.ts';
 import {drainSteps} from '../../source/shared/progress.ts';
 import {openSlowCrash, slowCrashRelease} from '../support/slow-crash.ts';
+import {wording} from '../support/wording.ts';
 import {recordTaskRun} from './rollback/setup.ts';
 import {unwrapResult} from './writes/setup.ts';
 
@@ -121,7 +122,7 @@ describe('the watch after an action', () => {
 			},
 		});
 		expect(recheck.verdict).toBe('not-confirmed');
-		expect(recheck.observations.at(-1)).toBe('The watch was stopped after 2s.');
+		expect(recheck.observations.at(-1)).toEqual(wording('2s'));
 	});
 
 	it('confirms nothing if pods become unreadable', async () => {

@@ -5,6 +5,7 @@ import {pathToFileURL} from 'node:url';
 import {describe, expect, inject, it} from 'vitest';
 import {stringify} from 'yaml';
 import {version} from '../../source/cli/version.ts';
+import {wording} from '../support/wording.ts';
 import {runBundle, type ProcessOptions} from './bundle.ts';
 import {createReleaseConfigMap, createReleaseSecret, encodeLayers, releaseText, service} from './records.ts';
 
@@ -106,7 +107,7 @@ describe('bundled CLI', () => {
 			code: 2,
 			signal: null,
 			stdout: '',
-			stderr: 'helm-triage needs Node 20.18 or newer; this is Node 18.20.8. Install a newer Node and start it again.\n',
+			stderr: wording('20.18', '18.20.8'),
 		});
 		expect(await listLoadedSources(['list'], 2, `--import=${old}`)).toEqual([
 			expect.stringMatching(/source\/cli\.ts$/v),
@@ -118,7 +119,7 @@ describe('bundled CLI', () => {
 			code: 2,
 			signal: null,
 			stdout: '',
-			stderr: 'helm-triage: The interactive UI requires a terminal for input and output.\n  Run `helm-triage list` to print the releases, or `helm-triage help` to see all commands.\n',
+			stderr: wording('terminal', 'helm-triage list'),
 		});
 	});
 

@@ -58,7 +58,7 @@ describe('Helm spellings', () => {
 	it('triages the whole release for NAME@REVISION, and says so', async () => {
 		const {code, stderr} = await run('triage payments/api@1');
 		expect(code).toBe(3);
-		expect(stderr).toContain('applies to the whole release');
+		expect(stderr).toEqual(wording());
 	});
 });
 

@@ -9,6 +9,7 @@ import {loadCommands} from '../../source/cli/command.ts';
 import {inspectCommands} from '../../source/cli/mcp/inspect-commands.ts';
 import {allCommands} from '../../source/cli/registry.ts';
 import {getCommandFlags} from '../../source/cli/usage.ts';
+import {wording} from '../support/wording.ts';
 import {runBundle} from './bundle.ts';
 import {createReleaseSecret, releaseText} from './records.ts';
 
@@ -71,7 +72,7 @@ describe('tools', () => {
 		const {text} = await call('logs', {...release, tail: 2});
 		const [, pod] = /^== (\S+)\/.*Deployment\/fraud.* run\n(?:\d{4}-.*\n){2}==/v.exec(text) ?? [];
 		expect(pod).toMatch(/^fraud-/v);
-		expect(text).toContain('not shown; select them with pod or container');
+		expect(text.split('\n')).toContainEqual(wording('pod or container'));
 		const longer = await call('logs', {...release, pod});
 		expect(longer.text.match(/^\d{4}-/gmv)?.length).toBeGreaterThan(2);
 	});
@@ -134,7 +135,7 @@ describe('tools', () => {
 
 		const first = await call('show', {arguments: ['api', 'manifest']}, client);
 		const second = await call('show', {arguments: ['api', 'manifest'], offset: 40_000}, client);
-		expect(first.texts[1]).toContain('Continue with offset 40000');
+		expect(first.texts[1]).toEqual(wording('40000'));
 		expect(first.texts[0]! + second.texts[0]!).toBe(manifest);
 	});
 });
@@ -167,6 +168,6 @@ describe('process', () => {
 	it('rejects --from -', async () => {
 		const {code, stderr} = await runBundle(bundle.cli, ['mcp', '--from=-']);
 		expect(code).toBe(2);
-		expect(stderr).toContain('needs standard input for its client');
+		expect(stderr).toEqual(wording('standard input'));
 	});
 });

@@ -5,6 +5,7 @@ import {parseConfig} from '../../source/config/parse.ts';
 import {emptyReleasePolicies} from '../../source/config/policy.ts';
 import {listConfigSections} from '../../source/config/report-issues.ts';
 import {defaultConfig} from '../../source/config/types.ts';
+import {wording} from '../support/wording.ts';
 
 const ruleIds = ['drift', 'values-lost', 'stale-upgrade-lock'];
 
@@ -247,10 +248,10 @@ describe('config errors', () => {
 	});
 
 	it('rejects excessive nesting and too many aliases', () => {
-		expect(getErrors('['.repeat(100_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
-		expect(getErrors('- '.repeat(20_000))[0]).toMatch(/^1:\d+: the YAML is nested too deeply$/v);
+		expect(getErrors('['.repeat(100_000))[0]).toMatch(/^1:\d+: .*nested/v);
+		expect(getErrors('- '.repeat(20_000))[0]).toMatch(/^1:\d+: .*nested/v);
 		expect(getErrors(`drift: {ignore: [&r {paths: [/a]}${', *r'.repeat(101)}]}`)).toEqual([
-			'1:436: too many aliases (the limit is 100); inline this value',
+			wording('1:436:', '100'),
 		]);
 	});
 });

@@ -165,7 +165,7 @@ describe('inspectHealth', () => {
 		});
 		expect(health.get('Deployment/web')).toEqual({
 			status: 'failed',
-			headline: '0 of 2 replicas are available',
+			headline: wording('0 of 2'),
 			reason: wording('web-new-bn6g9', 'CrashLoopBackOff'),
 			pods: [
 				expect.objectContaining({name: 'web-new-bn6g9', previous: true}),

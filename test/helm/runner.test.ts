@@ -491,6 +491,6 @@ describe('chart and values files', () => {
 	it('rejects a file name outside the chart', async () => {
 		writeScript('true');
 		const steps = createHelmRunner(defaultOptions()).run(command, neverAborted, {...inputs, chart: {'../x': ''}});
-		expect(await steps.next()).toHaveProperty('value.problem.message', expect.stringContaining('unsafe file name'));
+		expect(await steps.next()).toHaveProperty('value.problem.message', wording());
 	});
 });

@@ -99,6 +99,8 @@ describe('incident summary', () => {
 
 	it('rejects a snapshot of another cluster', async () => {
 		const {session} = await open();
-		await expect(report(session, await freeze(session, 'other'))).rejects.toThrow('from another cluster');
+		await expect(report(session, await freeze(session, 'other'))).rejects.toThrowErrorMatchingInlineSnapshot(
+			`[Error: usage: The snapshot to compare is from another cluster (context trial).]`,
+		);
 	});
 });

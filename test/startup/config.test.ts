@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {parseConfigBytes} from '../../source/startup/parse-config.ts';
 import {runbookRules} from '../../source/explain/catalog/runbook.ts';
+import {wording} from '../support/wording.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
@@ -38,12 +39,8 @@ describe('parseConfigBytes', () => {
 		expect(getErrorMessage(bytes('drift: 1'))).toMatchInlineSnapshot(
 			`"config-invalid: /etc/config.yaml:1:8: drift is the number 1; expected a mapping"`,
 		);
-		expect(getErrorMessage(bytes('drift: 1\nrunbook: 2'))).toBe(
-			[
-				'config-invalid: The config file has 2 errors:',
-				'/etc/config.yaml:1:8: drift is the number 1; expected a mapping',
-				'/etc/config.yaml:2:10: runbook is the number 2; expected a mapping',
-			].join('\n'),
+		expect(getErrorMessage(bytes('drift: 1\nrunbook: 2'))).toEqual(
+			wording('config-invalid:', '/etc/config.yaml:1:8:', '/etc/config.yaml:2:10:'),
 		);
 		const lines = getErrorMessage(bytes(Array.from({length: 25}, (_, index) => `key${index}: 1\n`).join(''))).split(
 			'\n',

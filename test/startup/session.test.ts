@@ -13,6 +13,7 @@ import {createLocalSession} from '../../source/startup/local.ts';
 import {createSession} from '../../source/startup/session.ts';
 import {valueOf} from '../scenarios/value-of.ts';
 import {createRealSession, sessionOptions} from '../support/builders/session-options.ts';
+import {wording} from '../support/wording.ts';
 
 let home: string;
 beforeEach(async () => {
@@ -252,7 +253,7 @@ describe('--trace', () => {
 				line => JSON.parse(line) as {readonly time: string; readonly asked: string; readonly answered: string},
 			);
 		expect(lines[0]).toMatchObject({
-			asked: 'list records of all releases in all namespaces',
+			asked: wording('list'),
 			answered: '70 records',
 			time: expect.stringMatching(/Z$/v) as string,
 		});
@@ -377,15 +378,15 @@ describe('the config file', () => {
 		expect(await loadTestConfig({environment})).toEqual({ok: true, value: defaultConfig});
 		expect(await loadTestConfig({environment, config: path.join(home, 'none.yaml')})).toMatchObject({
 			ok: false,
-			problem: {code: 'config-invalid', message: `File ${path.join(home, 'none.yaml')} does not exist.`},
+			problem: {code: 'config-invalid', message: wording(path.join(home, 'none.yaml'))},
 		});
 		expect(await loadTestConfig({environment, config: '-'})).toMatchObject({
 			ok: false,
-			problem: {code: 'config-invalid', message: 'The config file cannot be standard input.'},
+			problem: {code: 'config-invalid', message: wording()},
 		});
 		expect(await loadTestConfig({environment, config: home})).toMatchObject({
 			ok: false,
-			problem: {code: 'config-invalid', message: expect.stringContaining('is a directory') as string},
+			problem: {code: 'config-invalid', message: wording('directory')},
 		});
 		expect(await loadTestConfig({config: await write('large.yaml', '#'.repeat(300_000))})).toMatchObject({
 			ok: false,

@@ -1,8 +1,10 @@
 import os from 'node:os';
+import process from 'node:process';
 import {onTestFinished} from 'vitest';
 
 /** Parts of a text that differ between runs or machines. */
 const volatileParts: ReadonlyArray<readonly [RegExp, string]> = [
+	[new RegExp(RegExp.escape(`${process.cwd()}/`), 'gv'), '<project>/'],
 	// /tmp/helm-triage-Xk3f9a
 	[new RegExp(String.raw`${RegExp.escape(os.tmpdir())}/[\w\-]+-\w{6}\b`, 'gv'), '<tmp>'],
 	// 127.0.0.1:41873

@@ -32,7 +32,7 @@ it.each([
 it.each([
 	['only the same content', {workers: 80}, wording('workers=8080')],
 	['only the same name', {port: 81}, wording('data.port')],
-	['a twin', {api: {port: 80}, admin: {port: 80}}, wording('which no render has confirmed')],
+	['a twin', {api: {port: 80}, admin: {port: 80}}, wording('render')],
 ])('gives no command for a value that has %s', async (_, config, advice) => {
 	const {options, recommended} = await diagnoseEdit({port: '80'}, {port: '8080'}, config);
 	expect(recommended).toBeNull();

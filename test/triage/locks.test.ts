@@ -155,10 +155,7 @@ describe('Helm client detection', () => {
 				}),
 			}),
 		);
-		expect(partialReadErrors).toContainEqual({
-			what: 'possible Helm client pods in 3 namespaces',
-			verb: 'list pods',
-		});
+		expect(partialReadErrors).toContainEqual({what: wording('3 namespaces'), verb: 'list pods'});
 		expect(
 			triage(buildFacts(buildHistory({revision: 1})))
 				.unknown.map(({what}) => what)

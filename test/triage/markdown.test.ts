@@ -20,8 +20,8 @@ describe('the runbook in Markdown', () => {
 	it('adds a single-line column for team notes', () => {
 		const lines = formatRuleIndexMarkdown(runbookRules, new Map([['drift', note]])).split('\n');
 		expect(lines[0]).toMatchInlineSnapshot(`"| rule | severity | situation | team notes |"`);
-		expect(lines.find(line => line.startsWith('| `drift`'))).toBe(
-			String.raw`| ${'`drift`'} | warning | Live resources have drifted | Ask first. Then \| act. |`,
+		expect(lines.find(line => line.startsWith('| `drift`'))).toEqual(
+			wording('| warning |', String.raw`| Ask first. Then \| act. |`),
 		);
 		expect(new Set(lines.map(line => line.replaceAll(String.raw`\|`, '').split('|').length))).toEqual(new Set([6]));
 	});

@@ -350,9 +350,7 @@ describe('autoscaled workloads', () => {
 
 	it('requires acknowledgment to reduce replicas that an autoscaler added', () => {
 		const clusterContext = {scaledByAutoscaler: () => 'HorizontalPodAutoscaler web'};
-		const message = expect.stringContaining(
-			'HorizontalPodAutoscaler web scales this workload, which has 6 replicas. Helm will immediately reduce it to 2',
-		) as string;
+		const message = wording('HorizontalPodAutoscaler web', '6 replicas', 'to 2');
 		expect(buildPlan(buildRevisions(undefined), {...live(6), clusterContext}).reasons).toMatchObject([
 			{code: 'autoscaled', object: address, acknowledge: 'autoscaled', message},
 		]);

@@ -218,10 +218,7 @@ describe('planUninstall', () => {
 		});
 		const revisions: readonly RevisionSpec[] = [{revision: 1, status: 'deployed', manifest}];
 		const running = await getPlan(createTestSession(revisions, [withFinalizer, operator(1)]));
-		expect([
-			getBlockerCodes(running),
-			running.notes.join(' ').includes('The likely controller, Deployment/ops/guards (1 ready), is running.'),
-		]).toEqual([[], true]);
+		expect([getBlockerCodes(running), running.notes]).toEqual([[], wording('Deployment/ops/guards (1 ready)')]);
 		const down = await getPlan(createTestSession(revisions, [withFinalizer, operator(0)]));
 		expect(down.reasons[0]?.message).toEqual(wording('Deployment/ops/guards'));
 		const none = await getPlan(createTestSession(revisions, [withFinalizer]));

@@ -305,10 +305,7 @@ describe('finalizers', () => {
 			new Map([[key, {found: ready < 0 ? [] : [{workload, ready, wanted: 1}], isUnreadable: unread}]]);
 		const live = withFinalizers(['example.test/guard']);
 		const alive = buildTestUninstallPlan(deployed(), {live, controllers: buildControllers(1)});
-		expect([
-			listBlockers(alive),
-			alive.notes.join(' ').includes('The likely controller, Deployment/ops/guard (1 ready), is running.'),
-		]).toEqual([[], true]);
+		expect([listBlockers(alive), alive.notes]).toEqual([[], wording('Deployment/ops/guard (1 ready)')]);
 		const getFinalizerMessage = (controllers: ReturnType<typeof buildControllers>): string =>
 			getBlockerMessage(buildTestUninstallPlan(deployed(), {live, controllers}), 'finalizer-may-hang');
 		expect(getFinalizerMessage(buildControllers(0))).toEqual(wording('Deployment/ops/guard'));

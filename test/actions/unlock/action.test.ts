@@ -130,9 +130,7 @@ describe('unlock --to failed', () => {
 	});
 
 	it('warns about fields that the next client-side upgrade leaves behind', async () => {
-		const note = expect.stringContaining(
-			'compares against revision 2. With client-side apply (Helm 3), fields added only by revision 3 stay',
-		) as string;
+		const note = wording('revision 2', 'client-side apply', 'revision 3');
 		expect(await getPlan(createActionFixture(stuckRevisions).session, 'failed')).toMatchObject({notes: [note]});
 		const byHelm4 = stuckRevisions.map(spec => ({...spec, applyMethod: 'ssa'}));
 		expect(await getPlan(createActionFixture(byHelm4).session, 'failed')).toMatchObject({notes: []});

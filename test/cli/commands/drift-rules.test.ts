@@ -198,15 +198,7 @@ describe('invalid config file', () => {
 			file,
 		]);
 		expect({code, stdout}).toEqual({code: 2, stdout: ''});
-		expect(stderr).toBe(
-			[
-				'helm-triage: The config file has 2 errors:',
-				`${file}:3:7: unknown key "path" in drift.ignore[0]; allowed keys: target, paths and reason. Did you mean paths?`,
-				`${file}:4:1: unknown key "runs" in the file; allowed keys: drift, runbook, protected, release, policies, releases and dependencies`,
-				'  Nothing was read from a cluster. Fix the file, or pass another one with --config.',
-				'',
-			].join('\n'),
-		);
+		expect(stderr).toEqual(wording(`${file}:3:7:`, '"path"', `${file}:4:1:`, '"runs"'));
 	});
 
 	it('exits 2 if the --config file does not exist', async () => {

@@ -197,10 +197,8 @@ describe('on a terminal', () => {
 		expect(getLatestRevisions(backend)).toEqual(['3 failed', '3 failed', '3 failed', '4 deployed', '4 deployed']);
 		const again = await cli(['rollback', ...shop], {backend, terminal: true, typed: ['3 releases in shop']});
 		expect(again.code).toBe(0);
-		expect(again.stdout).toContain(
-			'Skipped\n  shop/cache: revision 4 is already a deployed rollback to revision 2\n',
-		);
-		expect(again.stdout).toContain('Resuming the run started at ');
+		expect(again.stdout.split('\n')).toContainEqual(wording('shop/cache', 'revision 4', 'revision 2'));
+		expect(again.stdout).toMatch(/resum/iv);
 		expect(getLatestRevisions(backend)).toEqual(rolledBack);
 	});
 

@@ -154,7 +154,7 @@ describe('release policy in a plan', () => {
 		const {policy, notes, reasons} = await previewPlan([], {config: teamConfig, revisions: managedByFlux});
 		expect(reasons.map(({code}) => code)).toContain('owned-elsewhere');
 		expect(Object.values(policy).every(({source}) => source === 'built-in')).toBe(true);
-		expect(notes.find(note => note.includes('does not apply'))).toEqual(
+		expect(notes.find(note => note.includes('config.yaml'))).toEqual(
 			wording('/home/ada/.config/helm-triage/config.yaml'),
 		);
 		const other = await previewPlan(['--timeout=5s'], {
@@ -162,7 +162,7 @@ describe('release policy in a plan', () => {
 			revisions: managedByFlux,
 		});
 		expect(other.policy['timeout']).toEqual({value: 5, source: 'flag', from: 'flag --timeout'});
-		expect(other.notes.filter(note => note.includes('does not apply'))).toEqual([]);
+		expect(other.notes.filter(note => note.includes('config.yaml'))).toEqual([]);
 	});
 
 	it('warns only about an explicit zero timeout', async () => {
@@ -222,6 +222,6 @@ describe('release policy in triage', () => {
 			'--history-max=2 --wait=legacy --wait-for-jobs --timeout=30m0s --no-hooks --cleanup-on-fail',
 		);
 		expect(stdout).toMatch(/"guidedCommand": ?"helm-triage rollback web 2 /v);
-		expect(stdout).toMatch(/your policy adds [^"]*--timeout=30m0s/v);
+		expect(stdout).toMatch(/policy[^"]*--timeout=30m0s/v);
 	});
 });

@@ -36,7 +36,7 @@ describe('report', () => {
 		expect(stdout).toContain(String.raw`the runner was \| evicted.`);
 		expect(stdout).toContain('| 3 | pending-upgrade | Preparing upgrade |');
 		expect(stdout).toContain('| 3 | failed | Marked failed by helm-triage, was pending-upgrade |');
-		expect(stdout).toContain('Triage recommended: Roll back to revision 2.');
+		expect(stdout.split('\n')).toContainEqual(wording('recommended', 'revision 2'));
 		expect(stdout).toMatch(/- write Secret\/shop\/sh\.helm\.release\.v1\.web\.v3: done/v);
 	});
 

@@ -249,7 +249,7 @@ describe('on a terminal', () => {
 		expect(stdout).toMatch(
 			/helm \| Rollback was a success! Happy Helming!\n\nBefore\n[\s\S]*pending-upgrade[\s\S]*\nAfter\n[\s\S]*Rollback to 2/v,
 		);
-		expect(stdout).toContain('Revision 4 (deployed) is now the latest.');
+		expect(stdout.split('\n')).toContainEqual(wording('revision 4 (deployed)'));
 		expect(listRevisionStatuses(backend)).toEqual(done);
 	});
 

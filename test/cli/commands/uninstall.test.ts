@@ -36,10 +36,12 @@ describe('uninstall', () => {
 	it('uninstalls after the release name is typed and reports the result', async () => {
 		const backend = createHealthyBackend();
 		const {code, stdout, stderr} = await cli(uninstallArguments, backend, {terminal: true, typed: ['web']});
-		expect([code, stderr.includes('type the name of the release to uninstall it:')]).toEqual([0, true]);
+		expect([code, stderr]).toEqual([0, wording('name')]);
 		expect(stdout).toContain('helm | release "web" uninstalled\n');
 		expect(stdout).toContain('\nAfter\nnone\n');
-		expect(stdout).toContain('Helm no longer finds any record of web.\nAll 2 resources were deleted.\n');
+		expect(stdout.split('\nAfter\n')[1]!.split('\n')).toEqual(
+			expect.arrayContaining([wording('Helm', 'record', 'web'), wording('2 resources', 'deleted')]),
+		);
 		expect([listRevisionStatuses(backend), listConfigMapNames(backend)]).toEqual([[], []]);
 	});
 
@@ -105,7 +107,7 @@ describe('uninstall', () => {
 		);
 		expect(stdout).toContain('--no-hooks --wait=watcher --timeout=1m30s\n');
 		const wrong = await cli([...uninstallArguments, '--bring-back', '--keep-history', '--dry-run'], backend);
-		expect([wrong.code, wrong.stderr.includes('--bring-back does not run Helm')]).toEqual([2, true]);
+		expect([wrong.code, wrong.stderr]).toEqual([2, wording('--bring-back')]);
 		const unknown = await cli([...uninstallArguments, '--history-max', '3'], backend);
 		expect(unknown.code).toBe(2);
 		const none = await cli(['uninstall'], backend);
@@ -169,20 +171,14 @@ describe('uninstall --bring-back', () => {
 	it('requires typing the release name', async () => {
 		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web', 'more')});
 		const {code, stderr} = await cli(bringBackArguments, backend, {terminal: true, typed: ['web']});
-		expect([code, stderr.includes('type the name of the release to update the records:')]).toEqual([0, true]);
+		expect([code, stderr]).toEqual([0, wording('name')]);
 	});
 
 	it('suggests a rollback instead if a resource was already deleted', async () => {
 		const backend = createActionFixture(uninstallingRevisions, {live: liveConfigMaps('web')});
 		const {code, stdout} = await cli([...bringBackArguments, '--dry-run'], backend);
-		expect([
-			code,
-			stdout
-				.replaceAll(/\s+/gv, ' ')
-				.includes(
-					'ConfigMap/shop/more was deleted. Recreate missing resources with `helm-triage rollback shop/web 2`',
-				),
-		]).toEqual([3, true]);
+		expect(code).toBe(3);
+		expect(stdout.replaceAll(/\s+/gv, ' ')).toMatch(/ConfigMap\/shop\/more .*`helm-triage rollback shop\/web 2`/v);
 		expect(listRevisionStatuses(backend)).toEqual(['1 superseded', '2 uninstalling']);
 	});
 

@@ -119,7 +119,7 @@ describe('unlock', () => {
 			typed: ['flux', 'web'],
 		});
 		expect(agreed.code).toBe(0);
-		expect(agreed.stdout).toContain('then resume the HelmRelease (flux resume helmrelease)');
+		expect(agreed.stdout).toContain('flux resume helmrelease');
 	});
 
 	it('exits 7 for a stale digest', async () => {

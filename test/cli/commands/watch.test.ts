@@ -3,6 +3,7 @@ import path from 'node:path';
 import process from 'node:process';
 import {describe, expect, inject, it} from 'vitest';
 import {openSlowCrash} from '../../support/slow-crash.ts';
+import {wording} from '../../support/wording.ts';
 import {runBundle} from '../bundle.ts';
 import {cli} from '../command-line.ts';
 
@@ -22,7 +23,7 @@ describe('watch with a command', () => {
 			{input: 'values'},
 		);
 		expect([code, stdout]).toEqual([42, '$HOME; a b|--help|--version values\n']);
-		expect(stderr).toContain('the command runs anyway');
+		expect(stderr).toEqual(wording());
 	});
 
 	it('refuses a command other than Helm as a plugin, where it would lose its cluster flags', async () => {
@@ -65,13 +66,13 @@ describe('watch with a command', () => {
 			session: {...session, store: {...session.store, list}},
 		});
 		expect(code).toBe(0);
-		expect(stderr).toContain('Internal error; the command is not affected');
+		expect(stderr.split('\n')).toContainEqual(wording('internal error'));
 	});
 
 	it('points to the release name if the command did not touch that release', async () => {
 		const {code, stderr} = await cli(['watch', 'payments/wbe', ...node('0')], await openSlowCrash());
 		expect(code).toBe(0);
-		expect(stderr).toContain('payments/wbe is not installed. If you expected a deploy, check the name');
+		expect(stderr).toEqual(wording('payments/wbe'));
 	});
 
 	it('keeps the exit code if its files cannot be written', async () => {
@@ -81,7 +82,10 @@ describe('watch with a command', () => {
 			await openSlowCrash(),
 		);
 		expect(code).toBe(0);
-		expect(stderr).toMatch(/Cannot write the summary.*snapshot was not saved/sv);
+		expect(stderr.split('\n').filter(line => line.includes('missing/file'))).toEqual([
+			wording('summary'),
+			wording('snapshot'),
+		]);
 	});
 });
 

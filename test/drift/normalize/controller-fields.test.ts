@@ -294,7 +294,7 @@ const name = 'kubectl.kubernetes.io/last-applied-configuration';
 it('ignores the last-applied-configuration annotation', () => {
 	expect(
 		runNormalizer(lastAppliedNormalizer, {of: 'v1 Service', at: ['metadata', 'annotations', name], live: '{}'}),
-	).toBe('kubectl apply manages this annotation');
+	).toEqual(wording('kubectl apply'));
 });
 
 it('ignores last-applied-configuration only as an annotation that the manifest omits', () => {

@@ -172,7 +172,7 @@ it.each<[string, NormalizerCase]>([
 	['the added status', {of, at: [...claim, 'status'], live: {phase: 'Pending'}}],
 	['an overwritten status', {of, at: [...claim, 'status'], stored: {}, live: {phase: 'Pending'}}],
 ])('ignores %s in volumeClaimTemplates', (_, testCase) => {
-	expect(runNormalizer(volumeClaimTemplatesNormalizer, testCase)).toMatch(/the API server/v);
+	expect(runNormalizer(volumeClaimTemplatesNormalizer, testCase)).toEqual(wording('API server'));
 });
 
 it.each<[string, NormalizerCase]>([

@@ -5,6 +5,7 @@ import type {Credential} from '../../../source/kubernetes/auth/exec-credential.t
 import {fetchExecCredential, type PluginTerminal} from '../../../source/kubernetes/auth/exec-plugin.ts';
 import type {ExecPlugin, KubeconfigCluster} from '../../../source/kubernetes/kubeconfig/parse.ts';
 import type {Result} from '../../../source/shared/result.ts';
+import {wording} from '../../support/wording.ts';
 import {buildClusterAccess} from '../connect.ts';
 import {temporaryFolder, type TemporaryFolder} from './temporary-folder.ts';
 
@@ -136,18 +137,14 @@ describe('exec credential plugins', () => {
 			'it printed a certificate or a key, not both',
 		],
 	])('fails when the plugin prints %s', async (_name, lines, reason) => {
-		expect(await getPluginError(lines)).toBe(
-			`unauthorized: The credential plugin ${folder.path}/plugin returned no credential: ${reason}.`,
-		);
+		expect(await getPluginError(lines)).toEqual(wording('unauthorized:', `${folder.path}/plugin`, reason));
 	});
 
 	it('includes the full stderr of a failed plugin', async () => {
-		expect(await getPluginError('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toBe(
-			`unauthorized: The credential plugin ${folder.path}/plugin failed (exit code 3): first\nToken is expired`,
+		expect(await getPluginError('echo "first" >&2; echo "Token is expired" >&2; exit 3')).toEqual(
+			wording('unauthorized:', 'exit code 3', 'first\nToken is expired'),
 		);
-		expect(await getPluginError('kill -9 $$')).toBe(
-			`unauthorized: The credential plugin ${folder.path}/plugin failed (terminated by SIGKILL).`,
-		);
+		expect(await getPluginError('kill -9 $$')).toEqual(wording('unauthorized:', 'SIGKILL'));
 	});
 
 	it('shows the installHint for a missing plugin', async () => {
@@ -157,7 +154,7 @@ describe('exec credential plugins', () => {
 			ok: false,
 			problem: {
 				code: 'kubeconfig-invalid',
-				message: "Cannot start the kubeconfig's credential plugin no-such-plugin: it does not exist.",
+				message: wording('no-such-plugin'),
 				hint: 'Install it from the portal.',
 			},
 		});
@@ -216,7 +213,7 @@ describe('exec credential plugins', () => {
 	});
 
 	it('stops a plugin that exceeds the output limit', async () => {
-		expect(await getPluginError('yes')).toContain('printed more than 4 MiB');
+		expect(await getPluginError('yes')).toEqual(wording('4 MiB'));
 	});
 
 	it('returns an interrupted error when aborted immediately', async () => {

@@ -432,8 +432,10 @@ describe('invalid credentials', () => {
 	});
 
 	it('rejects the removed gcp auth-provider before connecting', () => {
-		expect(() => connectToServer(url, {user: {authProvider: {name: 'gcp', config: {}, file: null}}})).toThrow(
-			/uses the auth-provider "gcp", which kubectl and Helm no longer support/v,
+		expect(() =>
+			connectToServer(url, {user: {authProvider: {name: 'gcp', config: {}, file: null}}}),
+		).toThrowErrorMatchingInlineSnapshot(
+			`[Error: User tester uses the auth-provider "gcp", which kubectl and Helm no longer support (removed in Kubernetes 1.26).]`,
 		);
 	});
 

@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {JournalEntry} from '../../../source/audit/journal-format.ts';
 import {describeUnfinishedHelmRun, findUnfinishedHelmRun} from '../../../source/triage/facts/locks/local-helm.ts';
+import {wording} from '../../support/wording.ts';
 
 const at = (seconds: number): string => new Date(Date.parse('2026-11-30T02:00:00Z') + seconds * 1000).toISOString();
 
@@ -35,17 +36,15 @@ describe('findUnfinishedHelmRun', () => {
 	it('matches the journal entry to a running Helm process', () => {
 		const run = findUnfinishedHelmRun(startedEntries, [helmProcess(600), helmProcess(3)], now);
 		expect(run).toMatchObject({person: 'rita', action: 'rollback', helm: {pid: 4711}});
-		expect(describeUnfinishedHelmRun(run!)).toBe(
-			'helm-triage started a rollback 1 min ago (rita), and Helm (process 4711) is still running on this machine: waiting for Deployment/web',
+		expect(describeUnfinishedHelmRun(run!)).toEqual(
+			wording('rollback', 'rita', '4711', 'waiting for Deployment/web'),
 		);
 	});
 
 	it('reports an unfinished run whose process is gone', () => {
 		const run = findUnfinishedHelmRun(startedEntries, [helmProcess(600)], now);
 		expect(run?.helm).toBeNull();
-		expect(describeUnfinishedHelmRun(run!)).toBe(
-			'helm-triage started a rollback 1 min ago (rita) but recorded no outcome; its Helm process is not running on this machine',
-		);
+		expect(describeUnfinishedHelmRun(run!)).toEqual(wording('rollback', 'rita'));
 	});
 
 	it.each([
