@@ -1,12 +1,20 @@
 /** Answers questions about values by experiment. */
-import type {Release} from '../helm/types.ts';
+import type {ChartFiles, Release} from '../helm/types.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import {lookupField} from '../shared/field-path.ts';
 import {compact} from '../shared/compact.ts';
 import {joinWithAnd} from '../shared/format.ts';
 import type {JsonValue, Mapping} from '../shared/json.ts';
 import {fail, ok, type Result} from '../shared/result.ts';
-import {createExperiment, perturb, type Experiment, type Outcome, type RenderSession} from './experiment.ts';
+import {listChartCopies, loadChartCopy} from './complete-chart.ts';
+import {
+	createExperiment,
+	perturb,
+	rendersStoredManifest,
+	type Experiment,
+	type Outcome,
+	type RenderSession,
+} from './experiment.ts';
 import {containsField, mentionsValue, type RenderedChange} from './fields.ts';
 import {
 	attachChanges,
@@ -16,7 +24,7 @@ import {
 	type IgnoredValue,
 	type ValuesSubject,
 } from './ignored.ts';
-import {readStoredValues, replaceValue, type Assignment, type ValuePath} from './paths.ts';
+import {formatValuePath, readStoredValues, replaceValue, type Assignment, type ValuePath} from './paths.ts';
 import {addressesSubchart, hasStoredChart, readStoredChart} from './subcharts.ts';
 
 export type ValuesCheck = {readonly ignored: readonly IgnoredValue[]; readonly notChecked: readonly string[]};
@@ -135,6 +143,34 @@ async function findLostEffects(
 	);
 }
 
+/** The UI checks the same record again at every refresh. */
+const cachedCharts = new WeakMap<Release, ChartFiles | null>();
+
+async function loadCachedChart(
+	session: RenderSession,
+	release: Release,
+	signal: AbortSignal,
+): Promise<ChartFiles | null> {
+	if (cachedCharts.has(release)) {
+		return cachedCharts.get(release)!;
+	}
+
+	const sources = await listChartCopies(session, release, 'cache', signal);
+	for (const source of sources.ok ? sources.value : []) {
+		const chart = await loadChartCopy(session, release, source, signal);
+		if (chart.ok && (await rendersStoredManifest(session, release, chart.value, signal))) {
+			cachedCharts.set(release, chart.value);
+			return chart.value;
+		}
+	}
+
+	if (!signal.aborted) {
+		cachedCharts.set(release, null);
+	}
+
+	return null;
+}
+
 /** Finds the supplied values that have no effect. Without suspects, nothing is rendered. */
 export async function checkValues(
 	session: RenderSession,
@@ -148,6 +184,15 @@ export async function checkValues(
 	}
 
 	const suspects = findSuspects(subject);
+	const lacksSubcharts = chart === undefined && readStoredChart(release).subcharts.length > 0;
+	const complete = lacksSubcharts && suspects.length > 0 ? await loadCachedChart(session, release, signal) : null;
+	if (complete !== null) {
+		return checkValues(session, {...subject, chart: complete}, signal);
+	}
+
+	const unconfirmed = suspects.filter(
+		item => item.needsSubchart && !isReportable(item) && item.intended?.mistake === 'misspelled',
+	);
 	const {ignored, notChecked} = await confirmSuspects(
 		experiment,
 		readStoredValues(release),
@@ -166,6 +211,10 @@ export async function checkValues(
 		ignored: await findLostEffects(session, subject, reportable, signal),
 		notChecked: compact([
 			...new Set(notChecked),
+			...unconfirmed.map(
+				({path, intended}) =>
+					`whether a subchart reads ${formatValuePath(path)}, which resembles ${formatValuePath(intended!.path)}`,
+			),
 			missing.length > 0 &&
 				`values for ${joinWithAnd(missing)} were only compared with the defaults: Helm does not store subcharts`,
 		]),

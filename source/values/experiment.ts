@@ -12,13 +12,13 @@ import type {Redactor} from '../redact/types.ts';
 import {isList, isMapping, type JsonValue, type Mapping} from '../shared/json.ts';
 import {fail, ok, type Result, type AppError} from '../shared/result.ts';
 import {prepareForTemplate, rebuildChart, shiftChartClock, stubSubcharts} from './chart.ts';
-import {containsField, joinManifests, listChangedFields, type RenderedChange} from './fields.ts';
+import {containsField, isChecksumField, joinManifests, listChangedFields, type RenderedChange} from './fields.ts';
 import {formatValuePath, listLeaves, readStoredValues, type Assignment} from './paths.ts';
 import {createSecretCheck, maskQuotedSecrets} from './secrets.ts';
 import {readStoredChart} from './subcharts.ts';
 
 export type RenderSession = {
-	readonly helm: Pick<HelmRunner, 'template'> | null;
+	readonly helm: Pick<HelmRunner, 'template' | 'fetchChart' | 'findCharts'> | null;
 	readonly cluster?: Pick<Cluster, 'discover' | 'version'> | null;
 	readonly redactor: Redactor;
 };
@@ -167,6 +167,26 @@ function createRenderer(
 			),
 		);
 	};
+}
+
+/** Disregards what differs in every render, such as a password that the chart would look up in the cluster. */
+export async function rendersStoredManifest(
+	session: RenderSession,
+	release: Release,
+	chart: ChartFiles,
+	signal: AbortSignal,
+): Promise<boolean> {
+	const render = createRenderer(session, release, signal, chart);
+	const values = readStoredValues(release);
+	const [first, second] = await Promise.all([render(values, 'plain'), render(values, 'later')]);
+	if (!first.ok || !second.ok) {
+		return false;
+	}
+
+	const unstable = listChangedFields(first.value, second.value, release.namespace);
+	return listChangedFields(first.value, joinManifests(release), release.namespace).every(
+		field => isChecksumField(field) || unstable.some(other => isSameUnstableField(other, field)),
+	);
 }
 
 /** A record never changes, so the UI does not render again when it refreshes. */

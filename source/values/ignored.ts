@@ -4,16 +4,10 @@ import type {Redactor} from '../redact/types.ts';
 import {computeReleaseValues} from '../release/record/computed-values.ts';
 import {formatPathScalar, lookupField} from '../shared/field-path.ts';
 import {isJsonEqual, isMapping, type Mapping} from '../shared/json.ts';
-import {
-	describeFieldChange,
-	isChecksumField,
-	joinManifests,
-	listChangedFields,
-	mentionsValue,
-	type RenderedChange,
-} from './fields.ts';
+import {describeFieldChange, isChecksumField, joinManifests, listChangedFields, type RenderedChange} from './fields.ts';
 import {inspectChart} from './inspect-chart.ts';
 import {findIntendedKey, isDocumented, isNamed, isUnderDisabledFeature, type IntendedKey} from './intended.ts';
+import {findLostText} from './lost-text.ts';
 import {formatValuePath, listChangedPaths, listLeaves, type Assignment, type ValuePath} from './paths.ts';
 import {hasStoredChart, readStoredChart} from './subcharts.ts';
 import {getUsage} from './usage.ts';
@@ -34,7 +28,10 @@ export type IgnoredValue = Assignment & {
 	readonly previousPath: ValuePath | null;
 	/** The fields that changed since the previous revision because the value is ignored. */
 	readonly changes: readonly RenderedChange[];
-	/** Only a render makes it `certain`. A value that is only `possible` is not reported. */
+	/**
+	 * `certain` needs a render. `likely` needs all templates that could read it, or its text to have left the manifest.
+	 * A value that is only `possible` is not reported.
+	 */
 	readonly confidence: 'certain' | 'likely' | 'possible';
 	/** Whether a subchart that is not available may read it, so that a render would prove nothing. */
 	readonly needsSubchart: boolean;
@@ -91,16 +88,6 @@ export function attachChanges(
 	};
 }
 
-/** Whether a value that unavailable code may read resembles a known key, and has left no trace in the manifest. */
-function looksIgnored(manifests: string, {path, value}: Assignment, intended: IntendedKey | null): boolean {
-	if (intended?.mistake === 'misspelled') {
-		return path.some((key, index) => key !== intended.path[index] && !mentionsValue(manifests, key));
-	}
-
-	const trace = typeof value === 'number' || typeof value === 'boolean' ? `${path.at(-1)}: ${value}` : value;
-	return intended !== null && !mentionsValue(manifests, trace);
-}
-
 /**
  * Limits the work for "Did you mean" suggestions, each of which compares an ignored key with every chart default.
  * Further ignored values are still reported, without a suggestion.
@@ -115,7 +102,6 @@ function createValueCheck({
 }: ValuesSubject): (leaf: ValuePath) => IgnoredValue | null {
 	const usage = inspectChart(release, chart);
 	const computed = computeReleaseValues(release);
-	const manifests = joinManifests(release);
 	const {subcharts, disabled} = readStoredChart(release);
 	const subchartKeys = subcharts.map(({key}) => key);
 	// A record has no trace of a disabled subchart's alias, and without a lock file none of the subchart at all.
@@ -160,7 +146,7 @@ function createValueCheck({
 			intended,
 			previousPath: worked ? path : isLost ? intended.path : null,
 			changes: [],
-			confidence: !isUncertain || looksIgnored(manifests, {path, value}, intended) ? 'likely' : 'possible',
+			confidence: isUncertain ? 'possible' : 'likely',
 			needsSubchart,
 		};
 	};
@@ -183,14 +169,15 @@ export function findSuspects(subject: ValuesSubject): readonly IgnoredValue[] {
 		? listUnexplainedChanges(subject, suspects)
 		: [];
 	return suspects.map(suspect => {
-		const earlier =
-			suspect.previousPath === null ? null : lookupField(previous!.config, suspect.previousPath)!.value;
-		// A number or boolean occurs by chance in a larger block.
-		const changes = changed.filter(({before, after}) =>
-			typeof earlier === 'number' || typeof earlier === 'boolean'
-				? formatPathScalar(before) === String(earlier)
-				: earlier !== null && mentionsValue(before, earlier) && !mentionsValue(after, earlier),
-		);
+		const {previousPath: path, confidence} = suspect;
+		const changes =
+			path === null
+				? []
+				: findLostText(
+						{path, value: lookupField(previous!.config, path)!.value},
+						changed,
+						confidence === 'likely',
+					);
 		return changes.length === 0 ? suspect : attachChanges(subject, {...suspect, confidence: 'likely'}, changes);
 	});
 }

@@ -6,7 +6,7 @@ import {fail, ok} from '../../source/shared/result.ts';
 import {triage} from '../../source/triage/evaluate.ts';
 import {createExperiment, type RenderSession} from '../../source/values/experiment.ts';
 import {formatField} from '../../source/values/fields.ts';
-import {findSuspects} from '../../source/values/ignored.ts';
+import {findSuspects, isReportable} from '../../source/values/ignored.ts';
 import {formatValuePath} from '../../source/values/paths.ts';
 import {findMistypedValues} from '../../source/values/template-error.ts';
 import {buildFacts} from '../support/builders/facts.ts';
@@ -41,6 +41,27 @@ describe('a renamed value', () => {
 	it('is not moved into a map that accepts any key', () => {
 		expect(findSuspect(defaults, template, false).intended).toBeNull();
 		expect(findSuspect({ports: {server: {}}}, '{{ toJson .Values.ports.server }}').intended).toBeNull();
+	});
+});
+
+describe('a value that a library chart may read', () => {
+	const chart = {template: '{{ include "common.all" . }}', dependencies: [{name: 'common'}]};
+
+	it('is not reported for resembling a key of the library', () => {
+		const defaults = {common: {probes: {}}};
+		const release = buildRelease({...chart, defaults, config: {probes: {liveness: {enabled: true}}}});
+		expect(findSuspects({release, previous: null, defaults}).filter(item => isReportable(item))).toEqual([]);
+	});
+
+	it.each<[Mapping, string, string, boolean]>([
+		[{extra: 'retention.hours=72\n'}, String.raw`"retention.hours=72\nid=1"`, 'id=1', true],
+		[{extra: {'retention.hours': 72}}, String.raw`"retention.hours=72\nid=1"`, 'id=1', true],
+		[{extra: 'retention.hours=72\n'}, 'retention.hours=72', 'id=1\n  moved: retention.hours=72', false],
+		[{extra: {audit: true}}, 'true', 'false', false],
+	])('is reported if %j left the defaults and its text the manifest: %j → %j', (config, before, after, isLost) => {
+		const previous = buildRelease({...chart, config, defaults: {extra: {}}, manifest: configMap(before)});
+		const release = buildRelease({...chart, config, version: '2.0.0', manifest: configMap(after)});
+		expect(findSuspects({release, previous, defaults: {}}).map(item => isReportable(item))).toEqual([isLost]);
 	});
 });
 

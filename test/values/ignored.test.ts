@@ -44,7 +44,6 @@ describe('the static check', () => {
 		[{resources: {limits: {cpu: 1}}}, 'wrong-level server.resources.limits.cpu'],
 		[{web: {image: {tag: 'b'}}}, 'wrong-level image.tag'],
 		[{auth: {database: 'shop'}}, 'missing-subchart-prefix db.auth.database'],
-		[{db: {auth: {databse: 'shop'}}}, 'misspelled db.auth.database'],
 	])('reports %j as %s', async (config, expected) => {
 		const {ignored, notChecked} = await checkWithoutHelm(config);
 		expect(ignored.map(({intended}) => `${intended?.mistake} ${formatValuePath(intended!.path)}`)).toEqual([
@@ -63,6 +62,13 @@ describe('the static check', () => {
 		['a disabled subchart', {cache: {replicaCount: 2}}],
 	])('accepts values for %s without a render', async (_name, config) => {
 		expect(await checkWithoutHelm(config)).toMatchObject({ignored: [], renders: 0});
+	});
+
+	it('only mentions a key that a missing subchart may read', async () => {
+		expect(await checkWithoutHelm({db: {auth: {databse: 'shop'}}})).toMatchObject({
+			ignored: [],
+			notChecked: wording('db.auth.database'),
+		});
 	});
 
 	it('stands in for the renders once their time is up', async () => {

@@ -1,5 +1,4 @@
 import type {HelmInputs, Release} from '../../helm/types.ts';
-import {capitalize} from '../../shared/format.ts';
 import type {AppError} from '../../shared/result.ts';
 import {readChartFile} from '../../values/chart.ts';
 import {checkValues} from '../../values/collect.ts';
@@ -48,7 +47,7 @@ export const reviewValues = async (
 			...findValueMistakes(subject)
 				.filter(item => isRelevant(item))
 				.map(({message, advice}) => `${message}. ${advice}.`),
-			...check.notChecked.map(what => `${capitalize(what)}.`),
+			...check.notChecked.map(what => `Not checked: ${what}.`),
 		],
 	};
 };
