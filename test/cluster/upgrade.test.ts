@@ -276,7 +276,24 @@ describe.each(majors)('upgrade with Helm %i', major => {
 			}),
 		);
 
-		it.runIf(major === 4)(
+		it(
+			'replaces the values and skips the schema on request',
+			withRelease(async ({deploy, copyChart, write, run, act, preview}) => {
+				await deploy('--set=tag=2');
+				const flag = `--chart=${await copyChart()}`;
+				await write('fixable/values.schema.json', JSON.stringify({properties: {tag: {not: {const: 2}}}}));
+				const {stderr} = await run('upgrade', 'web', flag, '--dry-run');
+				expect(stderr).toMatch(/--reset-values.*--skip-schema-validation/sv);
+				expect(await preview(flag, '--reset-values')).toMatchObject({
+					reasons: [],
+					values: [{path: 'tag', change: 'removed'}],
+				});
+				await act('upgrade', 'web', flag, '--skip-schema-validation', noWait);
+				expect(await preview('--set=tag=3')).toMatchObject({reasons: []});
+			}),
+		);
+
+		it(
 			'fetches a chart or its dependencies only on request',
 			withRelease(async ({trial, copyChart, preview}) => {
 				const server = createServer(({url}, response) => {
@@ -294,7 +311,22 @@ describe.each(majors)('upgrade with Helm %i', major => {
 				expect(await preview()).toMatchObject({reasons: [{code: 'subchart-missing'}]});
 				const {digest} = await preview('--dependency-update');
 				expect(await preview('--dependency-update')).toMatchObject({reasons: [], digest});
+				expect(await preview('--download-chart')).toMatchObject({reasons: []});
 				expect(await preview('--chart=local/family', '--version', '1.0.0')).toMatchObject({reasons: []});
+
+				// Helm caches a chart that it deploys from a repository.
+				await trial.helm(major, ['upgrade', 'web', 'local/family']);
+				expect(await preview()).toMatchObject({reasons: []});
+
+				// The name and version are the same, but the content is not.
+				await writeFile(
+					path.join(directory, 'charts/child/templates/extra.yaml'),
+					'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: extra}',
+				);
+				await trial.helm(major, ['upgrade', 'web', directory]);
+				const {reasons, warnings} = await preview('--download-chart');
+				expect(reasons).toMatchObject([{code: 'subchart-missing'}]);
+				expect(warnings).toContainEqual(expect.stringMatching(/local\/family.*ConfigMap\/extra/v));
 			}),
 		);
 	});

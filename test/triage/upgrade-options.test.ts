@@ -59,6 +59,15 @@ it('asks for the chart of a release with subcharts', async () => {
 	});
 });
 
+it.each([
+	['cache', '--history-max=5'],
+	['repositories', '--history-max=5 --download-chart'],
+] as const)('offers a command if Helm has the complete chart in its %s', async (chartLocation, flags) => {
+	const facts = await collect({revisions: [{manifest: '---\n# Source: web/charts/db/templates/a.yaml\n'}]});
+	const values = {ignored: [], notChecked: [], trials: new Map(), fieldsByKey: new Map(), chartLocation};
+	expect(offerUpgrade({...facts, values}, {effect: '', historyMax: 5}).command).toBe(command(flags));
+});
+
 it('edits a value only if it can be told apart from the others', async () => {
 	const facts = await collect({revisions: [{chartValues: {api: {memory: '1Gi'}, worker: {memory: '1Gi'}}}]});
 	const edit = {key: /memory$/v, from: '1Gi', to: '2Gi'};

@@ -31,6 +31,8 @@ describe('upgrade', () => {
 		['--install', wording('--install requires --chart')],
 		['--version 1.0.0', wording('--version requires --chart')],
 		['--chart a/b --version ^1.0', wording()],
+		['--reset-values --unset a', wording()],
+		['--download-chart --chart a', wording()],
 		['--values-from last', wording()],
 		['--on-failure uninstall', wording()],
 	])('rejects %s', async (flags, message) => {
