@@ -36,7 +36,9 @@ function assessConsequences({consequences = []}: Plan): readonly RiskReason[] {
 
 	const stopped = outage.filter(({kind}) => kind !== 'credentials');
 	if (stopped.length > 0) {
-		const level = stopped.some(({kind}) => kind === 'address') ? 'high' : 'medium';
+		const level = stopped.some(({kind, replacesReadyVersion = false}) => kind === 'address' || replacesReadyVersion)
+			? 'high'
+			: 'medium';
 		reasons.push({code: 'outage', level, message: `${describe(stopped)} may stop serving.`});
 	}
 

@@ -1,12 +1,13 @@
 /** Changes that Helm applies without error, but that take an application away from its users. */
-import {getClaimsByVolume} from '../graph/claims.ts';
-import {getAllContainers, getContainerStatuses, getPodTemplate, listAt, textAt} from '../kubernetes/fields.ts';
+import {getName, listAt, textAt} from '../kubernetes/fields.ts';
 import {getIntegerField, getResourceStatus, getSpec} from '../kubernetes/object-fields.ts';
 import {formatWorkload, getDesiredPods} from '../kubernetes/workloads.ts';
+import {findRenames} from '../manifest/renames.ts';
 import {formatCount, joinWithAnd} from '../shared/format.ts';
-import type {ApiObject} from '../shared/json.ts';
+import type {ApiObject, JsonValue} from '../shared/json.ts';
 import type {Deletion} from './deletions.ts';
-import {describeEffect, getGroupKind, listOwnedPods} from './lookup.ts';
+import {describeEffect, getGroupKind} from './lookup.ts';
+import {describeVersionChanges} from './major-versions.ts';
 import type {Consequence, RelatedLookup, ResourceChange} from './types.ts';
 
 export const countReadyPods = (workload: ApiObject): number =>
@@ -41,62 +42,45 @@ function describeReleasedAddress(before: ApiObject, after: ApiObject | null): re
 		: [];
 }
 
-/** Build numbers, dates and commit hashes are not versions. The registry may differ, as with a mirror. */
-function parseImageVersion(image: string | null): {readonly name: string; readonly major: number} | null {
-	const [, name, major] =
-		/([^/:@]+):(?:v|pg)?(\d{1,2}(?=$|[-.@_])|\d{4}(?=[-.][^-]*$|\.))[^/]*$/u.exec(image ?? '') ?? [];
-	return name === undefined ? null : {name, major: Number(major)};
-}
-
-/** An image that could not be pulled has written nothing. */
-function hasNeverBeenPulled(workload: ApiObject, name: unknown, lookup: RelatedLookup): boolean {
-	const findImage = (object: ApiObject): unknown =>
-		getAllContainers(getPodTemplate(object)).find(container => container['name'] === name)?.['image'];
-	const statuses = (listOwnedPods(lookup, workload) ?? [])
-		.filter(pod => findImage(pod) === findImage(workload))
-		.flatMap(pod => getContainerStatuses(pod).filter(status => status['name'] === name));
-	return (
-		statuses.length > 0 &&
-		statuses.every(
-			status =>
-				/Image/u.test(textAt(status, 'state.waiting.reason') ?? '') &&
-				getIntegerField(status, 'restartCount') === 0,
+/** Maps each deleted workload to the new one that takes its place. */
+function findReplacements(
+	deleted: readonly ApiObject[],
+	changes: readonly ResourceChange[],
+): ReadonlyMap<ApiObject, ApiObject> {
+	const toResource = (object: ApiObject) => ({
+		object,
+		document: {kind: textAt(object, 'kind'), name: getName(object), value: object as JsonValue},
+	});
+	const created = changes.flatMap(({before, after}) => (before === null && after !== null ? [after] : []));
+	return new Map(
+		findRenames(
+			deleted.map(object => toResource(object)),
+			created.map(object => toResource(object)),
 		)
+			.filter(({before, after}) => formatWorkload(before.object) !== formatWorkload(after.object))
+			.map(({before, after}) => [before.object, after.object]),
 	);
 }
 
-function describeDowngrades(before: ApiObject, after: ApiObject, lookup: RelatedLookup): readonly Consequence[] {
-	const existing = new Set<string | undefined>(getClaimsByVolume(before).values());
-	const claims = getClaimsByVolume(after);
-	const current = getAllContainers(getPodTemplate(before));
-	return getAllContainers(getPodTemplate(after)).flatMap(container => {
-		const old = current.find(({name}) => name === container['name']);
-		const [from, to] = [old, container].map(item => parseImageVersion(textAt(item, 'image')));
-		const isDowngrade =
-			from &&
-			to?.name === from.name &&
-			to.major < from.major &&
-			listAt(container, 'volumeMounts').some(
-				({name, readOnly}) => existing.has(claims.get(name)) && readOnly !== true,
-			) &&
-			!hasNeverBeenPulled(before, container['name'], lookup);
-		if (!isDowngrade) {
-			return [];
-		}
-
-		const message =
-			`${formatWorkload(before)} starts an older major version of ${to.name} (${from.major} → ${to.major}) on an ` +
-			`existing PersistentVolumeClaim. It may not read the data if version ${from.major} has written there.`;
-		return [describeEffect(before, 'downgrade', 'outage', message)];
-	});
-}
-
-/** Shares one message, so that an uninstall prints one warning. */
-function describeServingWorkloads(deleted: readonly ApiObject[]): readonly Consequence[] {
+/** Those without a replacement share one message, so that an uninstall prints one warning. */
+function describeServingWorkloads(
+	deleted: readonly ApiObject[],
+	changes: readonly ResourceChange[],
+): readonly Consequence[] {
+	const formatLabel = (item: ApiObject): string =>
+		`${formatWorkload(item)} (${formatCount(countReadyPods(item), 'ready pod')})`;
 	const serving = deleted.filter(object => countReadyPods(object) > 0);
-	const labels = serving.map(item => `${formatWorkload(item)} (${formatCount(countReadyPods(item), 'ready pod')})`);
-	const message = `${joinWithAnd(labels, 4)} ${serving.length === 1 ? 'is serving and is' : 'are serving and are'} deleted.`;
-	return serving.map(object => describeEffect(object, 'serving-workload', 'outage', message));
+	const replacements = findReplacements(serving, changes);
+	const labels = serving.filter(object => !replacements.has(object)).map(object => formatLabel(object));
+	const deletion = `${joinWithAnd(labels, 4)} ${labels.length === 1 ? 'is serving and is' : 'are serving and are'} deleted.`;
+	return serving.map(object => {
+		const replacement = replacements.get(object);
+		const message =
+			replacement === undefined
+				? deletion
+				: `${formatLabel(object)} is replaced by ${formatWorkload(replacement)}. Helm deletes it without waiting for the new pods.`;
+		return describeEffect(object, 'serving-workload', 'outage', message);
+	});
 }
 
 export function describeOutages(
@@ -107,16 +91,16 @@ export function describeOutages(
 	const orphaning = new Set(changes.flatMap(({before, orphans}) => (orphans === true ? [before] : [])));
 	const deleted = deletions.map(({object}) => object);
 	return [
+		...describeVersionChanges(changes, lookup),
 		...changes.flatMap(({before, after}) =>
 			before === null || after === null
 				? []
-				: [
-						...describeScaleToZero(before, after),
-						...describeDowngrades(before, after, lookup),
-						...describeReleasedAddress(before, after),
-					],
+				: [...describeScaleToZero(before, after), ...describeReleasedAddress(before, after)],
 		),
-		...describeServingWorkloads(deleted.filter(object => !orphaning.has(object))),
+		...describeServingWorkloads(
+			deleted.filter(object => !orphaning.has(object)),
+			changes,
+		),
 		...deleted.flatMap(object => describeReleasedAddress(object, null)),
 	];
 }

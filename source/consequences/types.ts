@@ -40,6 +40,7 @@ export type Consequence = {
 		| 'address'
 		| 'credentials'
 		| 'downgrade'
+		| 'major-upgrade'
 		| 'pruned-fields'
 		| 'pruned-defaults'
 		| 'pruned-early'
@@ -54,6 +55,8 @@ export type Consequence = {
 	/** The action deletes the resource itself, instead of a controller or a hook's delete policy. */
 	readonly isDirect: boolean;
 	readonly message: string;
+	/** For another major version: the current one is ready, so the data on the claim is in its format. */
+	readonly replacesReadyVersion?: boolean;
 	/** The keys of a Secret or ConfigMap whose values are lost and in no release record. */
 	readonly keys?: readonly string[];
 	/** The custom resources that a changed CRD affects. */

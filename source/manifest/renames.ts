@@ -1,12 +1,20 @@
-/** Finds the resources that a manifest removes and adds again under another name. */
-import {isList, isMapping, type JsonValue} from '../shared/json.ts';
+/** Finds the resources, keys and values that a revision removes and adds again under another name. */
+import {getPodTemplate, listAt, objectAt} from '../kubernetes/fields.ts';
+import {splitKeyIntoWords} from '../redact/secret-names.ts';
+import {asMapping, isJsonEqual, isList, isMapping, type JsonValue} from '../shared/json.ts';
 import type {ManifestDocument} from './types.ts';
 
 type Resource = {readonly document: Pick<ManifestDocument, 'kind' | 'name' | 'value'>};
 
 export type Rename<T> = {readonly before: T; readonly after: T};
 
-type Candidate<T> = {readonly resource: T; readonly name: string; readonly fields: ReadonlySet<string>};
+type Candidate<T> = {
+	readonly resource: T;
+	readonly name: string;
+	readonly fields: ReadonlySet<string>;
+	/** Null unless it is a workload. */
+	readonly pods: string | null;
+};
 
 /** The share of fields that must be equal, depending on whether the names are alike. */
 const minSimilarity = {relatedName: 0.4, otherName: 0.75};
@@ -15,6 +23,9 @@ const minSimilarity = {relatedName: 0.4, otherName: 0.75};
 const maxComparisons = 10_000;
 
 const identityKeys: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
+
+/** A chart may run the same pods under another of these controllers. */
+const controllerKinds: ReadonlySet<string | null> = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 /** Matches the hash or version in `web-config-5f7c` and `web-v1.2`, but not the ordinal in `shard-1`. */
 const generatedSuffixPattern = /-(?:v\d+(?:[-.]\d+)*|\d+(?:[-.]\d+)+|(?=[a-z]*\d)[\da-z]{4,})$/u;
@@ -36,13 +47,21 @@ function* walkFields(value: JsonValue, path: string): Generator<string> {
 	}
 }
 
+/** The selector and the containers' names identify a workload's pods, however much their template changes. */
+function identifyPods({kind, value}: Resource['document']): string | null {
+	const workload = asMapping(value);
+	const selector = [...walkFields(objectAt(workload, 'spec.selector') as JsonValue, '')].toSorted();
+	const containers = listAt(getPodTemplate(workload), 'spec.containers').map(({name}) => name);
+	return controllerKinds.has(kind) && selector.length > 0 ? JSON.stringify([selector, containers]) : null;
+}
+
 /** Selectors and references often repeat the name, and change with it. */
 function toCandidate<T extends Resource>(resource: T): Candidate<T> {
 	const name = resource.document.name ?? '';
 	const fields = walkFields(resource.document.value, '').map(field =>
 		field.endsWith(`=${name}`) ? field.slice(0, -name.length) : field,
 	);
-	return {resource, name, fields: new Set(fields)};
+	return {resource, name, fields: new Set(fields), pods: identifyPods(resource.document)};
 }
 
 /** Returns 0 for different resources. A higher score is a better match. */
@@ -60,7 +79,7 @@ function scoreRename<T>(before: Candidate<T>, after: Candidate<T>, comparesAll: 
 	const size = Math.max(before.fields.size, after.fields.size);
 	// Two empty resources, such as ServiceAccounts, have only their names to go by.
 	const similarity = size === 0 ? minSimilarity.relatedName : shared / size;
-	if (hasSameStem) {
+	if (hasSameStem || (before.pods !== null && before.pods === after.pods)) {
 		return 2 + similarity;
 	}
 
@@ -69,20 +88,15 @@ function scoreRename<T>(before: Candidate<T>, after: Candidate<T>, comparesAll: 
 		: 0;
 }
 
-function pairOneKind<T extends Resource>(removed: readonly T[], added: readonly T[]): ReadonlyArray<Rename<T>> {
-	const comparesAll = removed.length * added.length <= maxComparisons;
-	const targets = added.map(resource => toCandidate(resource));
-	const matches = removed
-		.map(resource => toCandidate(resource))
-		.flatMap(before =>
-			targets
-				.map(after => ({
-					before: before.resource,
-					after: after.resource,
-					score: scoreRename(before, after, comparesAll),
-				}))
-				.filter(({score}) => score > 0),
-		);
+/** Each item is in at most one pair, best match first. A score of zero rules a pair out. */
+function pairByScore<T>(
+	removed: readonly T[],
+	added: readonly T[],
+	getScore: (before: T, after: T) => number,
+): ReadonlyArray<Rename<T>> {
+	const matches = removed.flatMap(before =>
+		added.map(after => ({before, after, score: getScore(before, after)})).filter(({score}) => score > 0),
+	);
 	const paired = new Set<T>();
 	const renames: Array<Rename<T>> = [];
 	for (const {before, after} of matches.toSorted((a, b) => b.score - a.score)) {
@@ -95,18 +109,63 @@ function pairOneKind<T extends Resource>(removed: readonly T[], added: readonly 
 	return renames;
 }
 
+function pairOneKind<T extends Resource>(removed: readonly T[], added: readonly T[]): ReadonlyArray<Rename<T>> {
+	const comparesAll = removed.length * added.length <= maxComparisons;
+	return pairByScore(
+		removed.map(resource => toCandidate(resource)),
+		added.map(resource => toCandidate(resource)),
+		(before, after) => scoreRename(before, after, comparesAll),
+	).map(({before, after}) => ({before: before.resource, after: after.resource}));
+}
+
 /**
- * Pairs removed with added resources of the same kind that have a similar name or content, best match first. Each
- * resource is in at most one pair. Helm still deletes the old resource, so its data does not move to the new one.
+ * Pairs removed with added resources of the same kind, or workloads of any kind, that have a similar name or content.
+ * Helm still deletes the old resource, so its data does not move to the new one.
  */
 export function findRenames<T extends Resource>(removed: readonly T[], added: readonly T[]): ReadonlyArray<Rename<T>> {
 	const groupByKind = (resources: readonly T[]): ReadonlyMap<string | null, readonly T[]> =>
 		Map.groupBy(
 			resources.filter(({document: {name, value}}) => name !== null && value !== null),
-			({document}) => document.kind,
+			({document}) => (controllerKinds.has(document.kind) ? 'Deployment' : document.kind),
 		);
 	const addedByKind = groupByKind(added);
 	return [...groupByKind(removed)].flatMap(([kind, resources]) =>
 		addedByKind.has(kind) ? pairOneKind(resources, addedByKind.get(kind)!) : [],
 	);
+}
+
+/** A key of a ConfigMap or Secret, an environment variable or a Helm value. */
+export type Setting = {readonly name: string; readonly value: JsonValue};
+
+/** Switches, small numbers and empty values are equal by chance. */
+const isCommonValue = (value: JsonValue): boolean =>
+	/^"?(?:true|false|yes|no|on|off|null|\d{0,2}|\{\}|\[\])"?$/iu.test(JSON.stringify(value));
+
+function scoreRenamedSetting(before: Setting, after: Setting): number {
+	if (!isJsonEqual(before.value, after.value)) {
+		return 0;
+	}
+
+	const [oldWords, newWords] = [new Set(splitKeyIntoWords(before.name)), new Set(splitKeyIntoWords(after.name))];
+	const similarity = oldWords.intersection(newWords).size / oldWords.union(newWords).size;
+	// `APP_TLS_ENABLED` is not `APP_CACHE_ENABLED`: one name must contain the other, except for a prefix.
+	const keepsWords = (words: ReadonlySet<string>, other: ReadonlySet<string>): boolean =>
+		[...words].slice(words.size > 2 ? 1 : 0).every(word => other.has(word));
+	return !isCommonValue(before.value) || keepsWords(oldWords, newWords) || keepsWords(newWords, oldWords)
+		? similarity
+		: 0;
+}
+
+/** Pairs the settings that only one side has, if their values are equal and their names have words in common. */
+export function findRenamedSettings<T extends Setting>(
+	before: readonly T[],
+	after: readonly T[],
+): ReadonlyArray<Rename<T>> {
+	const listOwn = (settings: readonly T[], others: readonly T[]): readonly T[] => {
+		const names = new Set(others.map(({name}) => name));
+		return settings.filter(({name}) => !names.has(name));
+	};
+
+	const [removed, added] = [listOwn(before, after), listOwn(after, before)];
+	return removed.length * added.length > maxComparisons ? [] : pairByScore(removed, added, scoreRenamedSetting);
 }

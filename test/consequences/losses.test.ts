@@ -8,6 +8,7 @@ import {createLookup} from '../../source/consequences/lookup.ts';
 import {predictConsequences} from '../../source/consequences/predict.ts';
 import type {ResourceChange} from '../../source/consequences/types.ts';
 import type {ApiObject} from '../../source/shared/json.ts';
+import {wording} from '../support/wording.ts';
 
 const define = (
 	apiVersion: string,
@@ -102,18 +103,28 @@ describe('outages', () => {
 		});
 
 	it.each([
-		['postgres:16', 'postgres:15', true],
-		['localhost:5000/mongo:7.0.2-jammy', 'mirror.test/mongo:6.0.9@sha256:ab', true],
-		['app:v10.1', 'app:v9.8', true],
-		['app:2025.1.0', 'app:2024.12.1', true],
-		['postgres:16.4', 'postgres:16.1', false],
-		['postgres:15', 'postgres:16', false],
-		['app:9f31c2a', 'app:1b7e0d4', false],
-		['app:1042', 'app:1041', false],
-		['mysql:8', 'redis:7', false],
-	])('compares the major versions of %s and %s on a claim', (from, to, isDowngrade) => {
-		expect(listKinds({before: database(from), after: database(to)})).toEqual(isDowngrade ? ['downgrade'] : []);
+		['postgres:16', 'postgres:15', ['downgrade']],
+		['localhost:5000/mongo:7.0.2-jammy', 'mirror.test/mongo:6.0.9@sha256:ab', ['downgrade']],
+		['app:v10.1', 'app:v9.8', ['downgrade']],
+		['app:2025.1.0', 'app:2024.12.1', ['downgrade']],
+		['postgres:16.4', 'postgres:16.1', []],
+		['postgres:15', 'postgres:16', ['major-upgrade']],
+		['app:9f31c2a', 'app:1b7e0d4', []],
+		['app:1042', 'app:1041', []],
+		['mysql:8', 'redis:7', []],
+		['app:2024.12.1', 'app:2025.1.0', []],
+	])('compares the major versions of %s and %s on a claim', (from, to, kinds) => {
+		expect(listKinds({before: database(from), after: database(to)})).toEqual(kinds);
 		expect(listKinds({before: database(from, true), after: database(to, true)})).toEqual([]);
+	});
+
+	it('follows a claim to a renamed workload, and names the replacement', () => {
+		const before = {...database('postgres:16'), status: {readyReplicas: 1}};
+		const after = {...database('postgres:17'), metadata: {name: 'shop-db', namespace: 'shop'}};
+		expect(predictConsequences([remove(before), {before: null, after}], () => [])).toMatchObject([
+			{kind: 'major-upgrade', message: wording('16 → 17')},
+			{kind: 'serving-workload', message: wording('Deployment/shop-db')},
+		]);
 	});
 });
 

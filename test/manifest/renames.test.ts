@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {findRenames} from '../../source/manifest/renames.ts';
+import {findRenamedSettings, findRenames} from '../../source/manifest/renames.ts';
 import type {Mapping} from '../../source/shared/json.ts';
 
 const resource = (kind: string, name: string, rest: Mapping = {}) => ({
@@ -39,4 +39,31 @@ it('gives each resource its best match, once', () => {
 	const removed = [config('api-1a2b', {a: '1'}), config('web-1a2b', {a: '1'}), config('old', {a: '1'})];
 	const added = [config('web-3c4d', {a: '1'}), config('api-3c4d', {a: '1'})];
 	expect(pair(removed, added)).toEqual(['api-1a2b api-3c4d', 'web-1a2b web-3c4d']);
+});
+
+it.each([
+	['Deployment', 'server', 'backup', 1],
+	['StatefulSet', 'server', 'backup', 1],
+	['Deployment', 'server', 'reports', 0],
+])('pairs a rewritten workload with %s/%s only if %s selects the same pods', (kind, name, app, count) => {
+	const spec = (label: string, args: readonly string[]): Mapping => ({
+		spec: {selector: {matchLabels: {app: label}}, template: {spec: {containers: [{name: 'main', args}]}}},
+	});
+	expect(
+		pair(
+			[resource('Deployment', 'shop', spec('backup', ['a', 'b']))],
+			[resource(kind, name, spec(app, ['c', 'd']))],
+		),
+	).toHaveLength(count);
+});
+
+it.each([
+	['LOGIN_CACHE', 'local', 'LG_CACHE', 'local', 1],
+	['LOGIN_TLS_ENABLED', 'true', 'LG_TLS_ENABLED', 'true', 1],
+	['ownerName', 'ops', 'owner.name', 'ops', 1],
+	['LOGIN_CACHE', 'local', 'LG_CACHE', 'shared', 0],
+	['APP_TLS_ENABLED', 'true', 'APP_CACHE_ENABLED', 'true', 0],
+	['USER', 'admin', 'REALM', 'admin', 0],
+])('pairs the setting %s=%s with %s=%s %i times', (...[name, value, newName, newValue, count]) => {
+	expect(findRenamedSettings([{name, value}], [{name: newName, value: newValue}])).toHaveLength(count);
 });

@@ -210,11 +210,13 @@ export function describeRevisionChanges(
 					: ` (chart ${baseline.release.chart.version} → ${release.chart.version})`;
 		const time = revision.record.object.createdAt;
 		const isWhole = field.path.length === 0 && subject !== valuePath;
-		const transition = isLine
+		const difference = isLine
 			? formatChangedLine(field)
 			: isWhole
 				? field.change + (field.change === 'added' && !isStoredIn(release, resource) ? ' as a hook' : '')
 				: formatTransition(displayed);
+		const isRenamed = field.replacement !== undefined && subject !== valuePath;
+		const transition = isRenamed ? `replaced by ${field.replacement}` : difference;
 		return {
 			revision: revision.revision,
 			manager: null,
@@ -227,7 +229,7 @@ export function describeRevisionChanges(
 			author: `Revision ${revision.revision}`,
 			age: formatChangeAge(facts, time),
 			description: `${subject} ${transition}${origin}`,
-			parts: {subject: subject!, transition, ...(isWhole && {verb: field.change})},
+			parts: {subject: subject!, transition, ...(isWhole && !isRenamed && {verb: field.change})},
 			confidence,
 			reason,
 		};

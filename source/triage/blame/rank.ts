@@ -16,6 +16,8 @@ export type RankedChange = SuspectChange & {
 	readonly tiedLines: number;
 	readonly confidence: Confidence;
 	readonly reason: string;
+	/** The new name of a removed resource, key or variable. */
+	readonly replacement?: string;
 	/** Only the kind of failure speaks for it, which orders candidates but proves nothing. */
 	readonly isOnlyOfKind?: boolean;
 };

@@ -1,8 +1,12 @@
 /** Ranks changes when there is no error to compare them with. */
-import {formatFieldPath} from '../../shared/field-path.ts';
+import {describeMajorVersion, findMajorVersionChanges} from '../../consequences/major-versions.ts';
+import {formatFieldPath, lookupField} from '../../shared/field-path.ts';
+import {asMapping} from '../../shared/json.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {SuspectChange} from '../evidence/field-changes.ts';
+import {compareReleaseManifests} from '../revisions.ts';
 import type {RankedChange} from './rank.ts';
+import {findRename} from './renames.ts';
 import {findSlip, isTuning} from './slips.ts';
 import {weights} from './weights.ts';
 
@@ -40,13 +44,34 @@ function weighPresence({change, edit, path}: SuspectChange): number {
 	return edit.after === null ? risk.ifRemoved : 0;
 }
 
+/** Says how a new image, container or workload changes the major version that runs on a claim, or returns null. */
+function explainMajorVersion({path, change, documents, releases}: SuspectChange): string | null {
+	const isNewContainer = change === 'added' && (path.length === 0 || path.at(-2) === 'containers');
+	if (documents.after === null || !(isNewContainer || path.at(-1) === 'image')) {
+		return null;
+	}
+
+	const earlier =
+		documents.before === null
+			? compareReleaseManifests(releases.before, releases.after).dropped.map(({document}) => document)
+			: [documents.before];
+	const workload = asMapping(documents.after.value);
+	const container = lookupField(workload, isNewContainer ? path : path.slice(0, -1))?.value;
+	const found = findMajorVersionChanges({before: earlier.map(({value}) => asMapping(value)), after: [workload]}).find(
+		({after}) => path.length === 0 || after.container === container,
+	);
+	return found === undefined ? null : `it ${describeMajorVersion(found)}`;
+}
+
 function assess(field: SuspectChange): RankedChange {
 	const {regression, suspect, path, edit, change} = field;
 	const text = `${suspect.resource.kind} ${formatFieldPath(path)} ${edit.line === null ? '' : (edit.after ?? edit.before)}`;
 	const [, base, effect] = risks.find(([pattern]) => pattern.test(text))!;
 	const prior = base <= risk.routine ? base : base + weighPresence(field);
+	const rename = findRename(field);
 	const rate = (score: number, reason: string): RankedChange => ({
 		...field,
+		...(change === 'removed' && rename && {replacement: rename.after}),
 		score,
 		reason,
 		tiedLines: 1,
@@ -54,6 +79,20 @@ function assess(field: SuspectChange): RankedChange {
 	});
 	if (regression !== undefined) {
 		return rate(regression.type === 'edge' ? weights.regression.edge : risk.regression, regression.message);
+	}
+
+	const majorVersion = explainMajorVersion(field);
+	if (majorVersion !== null) {
+		return rate(risk.majorVersion, majorVersion);
+	}
+
+	// A rename is listed once, under the old name.
+	if (rename !== undefined && change === 'added') {
+		return rate(0, '');
+	}
+
+	if (rename !== undefined && path.length === 0) {
+		return rate(risk.renamedResource, 'it replaces the resource');
 	}
 
 	if (path.length === 0) {
@@ -65,6 +104,10 @@ function assess(field: SuspectChange): RankedChange {
 	const slip = base <= risk.routine ? null : findSlip(field);
 	if (slip !== null) {
 		return rate(weights.slip, slip);
+	}
+
+	if (rename !== undefined) {
+		return rate(risk.renamedSetting, 'it keeps the value under another name');
 	}
 
 	const isTuned = base === risk.configuration && suspect.resource.kind !== 'Secret' && isTuning(field);

@@ -1,12 +1,15 @@
 /** Judges a change by its own text, which is all there is when no error points at it. */
 import type {Release} from '../../helm/types.ts';
 import type {ManifestObject} from '../../manifest/objects.ts';
+import {readChartFiles} from '../../release/record/chart-files.ts';
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {isList, isMapping, type JsonValue} from '../../shared/json.ts';
 import {getEditDistance} from '../../shared/suggest.ts';
+import {mentionsValue} from '../../values/fields.ts';
 import {formatResource} from '../causes/cause.ts';
-import {findRenamedResources, getReleaseResources} from '../revisions.ts';
+import {getReleaseResources} from '../revisions.ts';
 import {commonWords} from './common-words.ts';
+import {findRename} from './renames.ts';
 import {isArgument, readArguments, type SuspectChange} from '../evidence/field-changes.ts';
 
 const maxEditLength = 300;
@@ -96,13 +99,34 @@ const isCutShort = (before: string, after: string): boolean =>
 	countUnpaired(after) > countUnpaired(before) ||
 	(before.startsWith(after) && getTerminator(before) !== getTerminator(after));
 
-/** Pods, claims and DNS records are named after their resource, so a new name reaches further than the manifest shows. */
-function describeRename({suspect: {resource}, releases: {before, after}}: SuspectChange): string | null {
-	const rename = findRenamedResources(before, after).find(
-		({after: {kind, name}}) => kind === resource.kind && kind !== 'Job' && name === resource.name,
-	);
-	return rename === undefined ? null : `it renames ${formatResource(rename.before)}`;
+/** Teams also count up the version of their own chart for an edit of a few lines, which can be mistyped. */
+const maxEditedTemplateLines = 40;
+
+const readTemplateLines = (release: Release): ReadonlySet<string> =>
+	new Set(readChartFiles(release, name => name.startsWith('templates/')).flatMap(({text}) => text.split('\n')));
+
+const rewrites = new WeakMap<Release, {readonly before: Release; readonly isRewritten: boolean}>();
+
+function isChartRewritten({before, after}: SuspectChange['releases']): boolean {
+	if (before.chart.version === after.chart.version) {
+		return false;
+	}
+
+	if (rewrites.get(after)?.before !== before) {
+		const [oldMajor, newMajor] = [before, after].map(({chart}) => chart.version?.split('.', 1)[0]);
+		const isRewritten =
+			oldMajor !== newMajor ||
+			readTemplateLines(after).difference(readTemplateLines(before)).size > maxEditedTemplateLines;
+		rewrites.set(after, {before, isRewritten});
+	}
+
+	return rewrites.get(after)!.isRewritten;
 }
+
+/** The authors of a chart rewrite its output on purpose. Only what the user supplies can then be mistyped. */
+const isFromNewChart = ({releases}: SuspectChange, terms: readonly string[]): boolean =>
+	isChartRewritten(releases) &&
+	terms.every(term => mentionsValue(releases.before.config, term) === mentionsValue(releases.after.config, term));
 
 function isReordered({path, documents: {before, after}}: SuspectChange): boolean {
 	const [oldItems, newItems] = [before, after].map(document =>
@@ -114,14 +138,19 @@ function isReordered({path, documents: {before, after}}: SuspectChange): boolean
 /** Returns why a change looks like a mistake, as a clause, or null. */
 export function findSlip(field: SuspectChange): string | null {
 	const {suspect, path, edit} = field;
+	const rename = findRename(field);
 	if (path.length === 0) {
-		return field.change === 'added' ? describeRename(field) : null;
+		// Pods, claims and DNS records are named after their resource, so a new name reaches further than the manifest shows.
+		return field.change === 'added' && rename !== undefined ? `it renames ${rename.before}` : null;
 	}
 
-	const [before, after] = [getText(field, 'before'), getText(field, 'after')];
+	const {before, after} =
+		rename !== undefined && field.change === 'removed'
+			? rename
+			: {before: getText(field, 'before'), after: getText(field, 'after')};
 	const isOpaque =
 		suspect.resource.kind === 'Secret' || /metadata\.|\.resources\.|Seconds$/u.test(formatFieldPath(path));
-	if (before === null || isOpaque) {
+	if (before === null || isOpaque || isFromNewChart(field, [...listTerms(before), ...listTerms(after)])) {
 		return null;
 	}
 

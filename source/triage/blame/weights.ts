@@ -49,8 +49,10 @@ export const weights = {
 	input: {image: 1.5, changed: 0.75, addedOrResources: 0.5},
 	/** The prior of any change, when there is no error to compare it with. */
 	risk: {
+		majorVersion: 2.9,
 		regression: 2.75,
 		deletedResource: 2.25,
+		renamedResource: 2,
 		files: 1.75,
 		traffic: 1.75,
 		permissions: 1.5,
@@ -59,6 +61,7 @@ export const weights = {
 		configuration: 1.25,
 		tunedConfiguration: 1.1,
 		image: 1,
+		renamedSetting: 0.9,
 		other: 0.75,
 		routine: 0.25,
 		ifRemoved: 0.25,

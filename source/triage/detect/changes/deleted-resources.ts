@@ -64,6 +64,22 @@ const formatDeletionTitle = (revision: number | null, objects: readonly Manifest
 	return title.length < 95 ? title : formatTitle(`1 ${objects[0]!.kind}`);
 };
 
+/** These do nothing until something refers to them, and a broken reference or a denied request has its own finding. */
+const supportingKinds: ReadonlySet<string> = new Set([
+	'ConfigMap',
+	'ServiceAccount',
+	'Role',
+	'RoleBinding',
+	'ClusterRole',
+	'ClusterRoleBinding',
+	'PodSecurityPolicy',
+	'Job',
+]);
+
+const isChartCleanup = ({before, after}: RevisionPair, deleted: readonly ManifestObject[]): boolean =>
+	before.release.chart.version !== after.release.chart.version &&
+	deleted.every(({kind}) => supportingKinds.has(kind));
+
 export const detectObjectsDeletedByUpgrade: Detector = facts => {
 	const {history} = facts;
 	const upgrade = findLastUpgrade(history);
@@ -83,7 +99,7 @@ export const detectObjectsDeletedByUpgrade: Detector = facts => {
 	const reported = deleted.length === 0 ? removed : deleted;
 	return reportState(facts, {
 		rule: 'objects-deleted-by-upgrade',
-		severity: deleted.length === 0 ? 'info' : 'warning',
+		severity: deleted.length === 0 || isChartCleanup(upgrade, deleted) ? 'info' : 'warning',
 		confidence: 'likely',
 		summary: formatDeletionTitle(revision.revision, reported, deleted.length === 0),
 		meaning:

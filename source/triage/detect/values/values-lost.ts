@@ -1,5 +1,6 @@
 import {isDeepStrictEqual} from 'node:util';
 import type {Release} from '../../../helm/types.ts';
+import {findRenamedSettings} from '../../../manifest/renames.ts';
 import {getKeySensitivity} from '../../../redact/secret-names.ts';
 import {getDeployedRevision} from '../../../release/history/revisions.ts';
 import {computeReleaseValues} from '../../../release/record/computed-values.ts';
@@ -8,7 +9,10 @@ import {formatCount} from '../../../shared/format.ts';
 import {isJsonEqual, isList, isMapping, type JsonValue} from '../../../shared/json.ts';
 import {parseTimestamp} from '../../../shared/time.ts';
 import {findSuspects, isReportable} from '../../../values/ignored.ts';
+import {inspectChart} from '../../../values/inspect-chart.ts';
+import {isDocumented} from '../../../values/intended.ts';
 import {listLeaves, overlaps, type ValuePath} from '../../../values/paths.ts';
+import {getUsage} from '../../../values/usage.ts';
 import {isAbout} from '../../facts/events.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
@@ -63,10 +67,25 @@ const isRemovedFromChart = (path: ValuePath, before: Release, after: Release): b
 					(older !== null || isMapping(newer.value));
 	});
 
+/** Lists the old keys of the values that the user moved to keys that only the new chart version reads. */
+function listMovedPaths(before: Release, after: Release): readonly ValuePath[] {
+	const listSettings = ({config}: Release) =>
+		listLeaves(config, false).map(leaf => ({...leaf, name: leaf.path.join('.')}));
+	return before.chart.version === after.chart.version
+		? []
+		: findRenamedSettings(listSettings(before), listSettings(after))
+				.filter(
+					({after: {path}}) =>
+						!isDocumented(before.chartValues, path) &&
+						getUsage(inspectChart(after), path).verdict !== 'unread',
+				)
+				.map(rename => rename.before.path);
+}
+
 /**
  * Finds the user-supplied values that the later revision omits, in their original order.
  *
- * A key is not reported if it had no effect, its computed value is unchanged or the newer chart no longer has it.
+ * A key is not reported if it had no effect, was renamed, its computed value is unchanged or the newer chart no longer has it.
  */
 const findLostValues = (before: Release, after: Release): readonly LostValue[] => {
 	const paths = listOmittedPaths(before.config, after.config);
@@ -78,11 +97,12 @@ const findLostValues = (before: Release, after: Release): readonly LostValue[] =
 	const ignored = findSuspects({release: before, previous: null, defaults: before.chartValues}).filter(
 		item => isReportable(item) || item.intended !== null,
 	);
+	const harmless = [...ignored.map(({path}) => path), ...listMovedPaths(before, after)];
 	return paths.flatMap(path => {
 		const [oldValue, newValue] = [lookupField(computedBefore, path), lookupField(computedAfter, path)];
 		const same =
 			oldValue === null ? newValue === null : newValue !== null && isJsonEqual(oldValue.value, newValue.value);
-		return same || ignored.some(item => overlaps(item.path, path)) || isRemovedFromChart(path, before, after)
+		return same || harmless.some(other => overlaps(other, path)) || isRemovedFromChart(path, before, after)
 			? []
 			: [{path, before: lookupField(before.config, path)?.value ?? null, after: newValue}];
 	});
