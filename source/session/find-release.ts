@@ -70,7 +70,7 @@ const maxSuggestedNamespaces = 5;
 export const suggestNamespaces = (name: string, namespaces: readonly string[]): string => {
 	const listed = joinWithAnd(namespaces, maxSuggestedNamespaces);
 	const subject = namespaces.length === 1 ? `Namespace ${listed} has` : `Namespaces ${listed} have`;
-	return `${subject} a release with this name. Use ${namespaces[0]}/${name}.`;
+	return `${subject} a release with this name, which may be unrelated. If you meant it, use ${namespaces[0]}/${name}.`;
 };
 
 const formatReleaseNotFoundHint = (backend: ReleaseLookupSession['backend'], namespace: string): string =>

@@ -82,7 +82,7 @@ export type ExternalOwner = {readonly tool: DeploymentTool; readonly mark: strin
  * Whether the release named in a resource's annotations still has it in its latest manifest. `no-release` means that
  * the release has no records.
  */
-type ListedElsewhere = 'yes' | 'no' | 'no-release' | 'unknown';
+type ListedElsewhere = 'yes' | 'no' | 'no-release' | 'uninstalled' | 'unknown';
 
 /**
  * The owner of a live resource.
@@ -250,3 +250,22 @@ export const stripReleaseAnnotations = (live: JsonValue): JsonValue => {
 	);
 	return {...live, metadata: {...metadata, annotations: Object.fromEntries(kept)}};
 };
+
+/** Whether the resource names a release that is no longer installed. */
+export const isOwnerGone = ({owner}: Pick<OwnedObject, 'owner'>): boolean =>
+	owner.kind === 'other-release' && (owner.lists === 'no-release' || owner.lists === 'uninstalled');
+
+const controlPlaneFinalizers: ReadonlySet<string> = new Set([
+	'foregroundDeletion',
+	'orphan',
+	'kubernetes',
+	'kubernetes.io/pvc-protection',
+	'kubernetes.io/pv-protection',
+	'batch.kubernetes.io/job-tracking',
+	'service.kubernetes.io/load-balancer-cleanup',
+	'customresourcecleanup.apiextensions.k8s.io',
+]);
+
+export const isThirdPartyFinalizer = (name: string): boolean => !controlPlaneFinalizers.has(name);
+
+export type TerminatingResource = Pick<OwnedObject, 'address' | 'kind' | 'name'> & {readonly deletion: PendingDeletion};

@@ -218,8 +218,8 @@ describe('cluster context', () => {
 		expect(first).toMatchObject({
 			row: 'cluster-blocks',
 			confidence: 'certain',
-			recommended: 'wait',
-			title: `Namespace ${namespace} is being deleted, along with the release.`,
+			recommended: null,
+			title: expect.stringContaining('example.test/guard') as string,
 		});
 		const evidence = first?.evidence.map(({what}) => what).join('\n');
 		expect(evidence).toMatch(/NamespaceFinalizersRemaining: .*example\.test\/guard/v);

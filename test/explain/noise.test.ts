@@ -1,3 +1,4 @@
+import {isDeepStrictEqual} from 'node:util';
 import fc from 'fast-check';
 import {describe, expect, it} from 'vitest';
 import {explainLog} from '../../source/explain/explain-log.ts';
@@ -9,7 +10,7 @@ const findMatchingFinding = (findings: readonly ExplainFinding[], {row}: Message
 	findings.find(finding => finding.row === row);
 
 const hasNames = (finding: ExplainFinding | undefined, message: Message): boolean =>
-	finding !== undefined && JSON.stringify(pickNames(finding)) === JSON.stringify(pickNames(message));
+	finding !== undefined && isDeepStrictEqual(pickNames(finding), pickNames(message));
 
 describe.each(noises)('a message $name', ({make, cuts}) => {
 	it('identifies the rule and extracts the names', () => {

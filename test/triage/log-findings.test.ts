@@ -101,7 +101,7 @@ describe('triage with a log', () => {
 		expect(summarizeFindings(found)[0]).toBe('no-deployed-release warning likely');
 		expect(found.recommended).toBeNull();
 		expect(found.findings[0]?.title).toMatchInlineSnapshot(
-			`"Revision 2 is deployed here: the command in the log ran somewhere else."`,
+			`"Revision 2 is deployed here: the log is older, or from somewhere else."`,
 		);
 	});
 

@@ -37,9 +37,6 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 	const {history, owners, lock, gitops} = read.ok
 		? read.value.facts
 		: {...createEmptyHistory(session, input), owners: [], lock: null, gitops: undefined};
-	const elsewhere =
-		history.revisions.length === 0 ? yield* findSameNameReleases(session, history.release, signal) : notRequested;
-	const otherNamespaces = elsewhere.known ? elsewhere.value.flatMap(other => other.namespace ?? []).toSorted() : [];
 	const targetRelease = {namespace: getTargetNamespace(history.release) ?? session.location.namespace, name};
 	yield createProgressStep('checking resource ownership');
 	const objects = await readAdoptionResources(
@@ -48,6 +45,15 @@ export async function* planAdopt(session: Session, input: AdoptInput, signal: Ab
 		{history, ownRelease: targetRelease},
 		signal,
 	);
+	// If the resources are here, the namespace is no mistake and a release of the same name is unrelated.
+	const mayBeMisplaced =
+		history.revisions.length === 0 &&
+		objects.objects.some(
+			({found, name: resource}) =>
+				found !== 'one' || ![null, targetRelease.namespace].includes(resource!.namespace),
+		);
+	const elsewhere = mayBeMisplaced ? yield* findSameNameReleases(session, history.release, signal) : notRequested;
+	const otherNamespaces = elsewhere.known ? elsewhere.value.flatMap(other => other.namespace ?? []).toSorted() : [];
 	const {clientDead, connectionFlags} = session;
 	const remarks = compact([
 		otherNamespaces.length > 0 && suggestNamespaces(name, otherNamespaces),

@@ -11,6 +11,7 @@ import {
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getDesiredPods} from '../../kubernetes/workloads.ts';
 import {isApiObject, type JsonValue} from '../../shared/json.ts';
+import {isThirdPartyFinalizer} from '../../triage/owners.ts';
 
 /** A workload that appears to handle a finalizer, with its ready and desired pod counts. */
 type ControllerCandidate = {readonly workload: string; readonly ready: number; readonly wanted: number};
@@ -85,17 +86,6 @@ export const matchController = (live: JsonValue, keywords: readonly string[]): C
 		: null;
 };
 
-const controlPlaneFinalizers: ReadonlySet<string> = new Set([
-	'foregroundDeletion',
-	'orphan',
-	'kubernetes',
-	'kubernetes.io/pvc-protection',
-	'kubernetes.io/pv-protection',
-	'batch.kubernetes.io/job-tracking',
-	'service.kubernetes.io/load-balancer-cleanup',
-	'customresourcecleanup.apiextensions.k8s.io',
-]);
-
 /**
  * A finalizer that the control plane does not handle. `writer` is the field manager that set it, or null if unknown.
  */
@@ -110,5 +100,5 @@ const findFinalizerManager = (live: JsonValue, name: string): string | null => {
 
 export const listThirdPartyFinalizers = (live: JsonValue): readonly ThirdPartyFinalizer[] =>
 	getFinalizers(live)
-		.filter(name => !controlPlaneFinalizers.has(name))
+		.filter(name => isThirdPartyFinalizer(name))
 		.map(name => ({name, writer: findFinalizerManager(live, name)}));

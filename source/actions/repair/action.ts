@@ -6,6 +6,7 @@ import type {Session} from '../../session/types.ts';
 import {defineBooleanFlag, defineChoiceFlag, defineValueFlag, type Flag, type FlagValues} from '../../shared/flags.ts';
 import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
+import {collectFactsForHistory, createEmptyHistory} from '../../triage/pipeline.ts';
 import type {RepairOptions} from '../../triage/repairs.ts';
 import type {Action} from '../action.ts';
 import type {ExtraBackupFiles} from '../execute/lifecycle.ts';
@@ -106,7 +107,15 @@ async function* planRepairUnderFlux(
 ): AsyncTask<Plan> {
 	const {namespace, name, acknowledge, suspend = false} = input;
 	const cachedSession = openPlanningSession(session);
-	const read = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
+	let read = yield* collectFactsForPlan(cachedSession, {namespace, name}, signal);
+	// A finalizer can block the first install, or outlast the release.
+	if (!read.ok && read.problem.code === 'not-found' && input.choice.fix === 'finalizer') {
+		const query = {namespace, name, live: true};
+		read = yield* forwardProgress(
+			collectFactsForHistory(cachedSession, createEmptyHistory(session, query), query, signal),
+		);
+	}
+
 	if (!read.ok) {
 		return read;
 	}

@@ -6,14 +6,16 @@ import {getApiGroup} from '../../kubernetes/resource-name.ts';
 import {includesOrWildcard, labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import {isApiObject, type ApiObject, type JsonValue} from '../../shared/json.ts';
 import type {MaybeKnown} from '../../shared/result.ts';
-import {getPendingDeletion, type PendingDeletion} from '../owners.ts';
+import {getPendingDeletion, type PendingDeletion, type TerminatingResource} from '../owners.ts';
 
-/** The release namespace, with its True conditions and the finalizers from both metadata and spec. */
+/** A namespace, with its True conditions and the finalizers from both metadata and spec. */
 export type NamespaceState = {
 	readonly name: string;
 	readonly phase: string;
 	readonly deletion: PendingDeletion | null;
 	readonly conditions: ReadonlyArray<{readonly type: string; readonly message: string}>;
+	/** The resources that keep it terminating, whoever owns them. */
+	readonly remaining?: readonly TerminatingResource[];
 };
 
 export type ExhaustedQuota = {
@@ -40,6 +42,8 @@ export type UnavailableWebhook = {
 export type ClusterContext = {
 	/** Null if the namespace does not exist. */
 	readonly namespace: MaybeKnown<NamespaceState | null>;
+	/** Another namespace that an error of Helm calls terminating. */
+	readonly otherNamespace?: MaybeKnown<NamespaceState | null>;
 	readonly quotas: MaybeKnown<readonly ExhaustedQuota[]>;
 	readonly webhooks: MaybeKnown<readonly UnavailableWebhook[]>;
 };

@@ -32,6 +32,7 @@ import {
 	type NamespaceState,
 	type UnavailableWebhook,
 } from './cluster-conditions.ts';
+import {findRejectingNamespace, readRemainingResources} from './terminating-namespace.ts';
 
 /** What the plans of triage's options are likely to ask. They then find the answers in the cache. */
 function listLikelyPlanQueries(
@@ -130,8 +131,12 @@ const readNamespace = async (cluster: Cluster, name: string, signal: AbortSignal
 	}
 
 	const namespace = lookup.value.found === 'here' ? lookup.value.value : null;
+	const parsed = parseNamespaceState(namespace);
+	const state = parsed?.deletion
+		? {...parsed, remaining: await readRemainingResources(cluster, parsed, signal)}
+		: parsed;
 	return {
-		state: lookup.value.found === 'unseen' ? notRequested : toKnown(parseNamespaceState(namespace)),
+		state: lookup.value.found === 'unseen' ? notRequested : toKnown(state),
 		labels: isApiObject(namespace) ? getLabels(namespace) : null,
 	};
 };
@@ -248,13 +253,15 @@ const readUnavailableWebhooks = async (
 const readClusterContext = async (
 	session: CachedSession,
 	cluster: Cluster,
-	history: History,
+	{history, log}: {readonly history: History; readonly log: LogFacts | null},
 	signal: AbortSignal,
 ): Promise<MaybeKnown<ClusterContext>> => {
 	const namespace = getTargetNamespace(history.release) ?? session.location.namespace;
 	// Run discovery first, so that later reads can use it to resolve kinds.
 	const discovery = await cluster.discover(signal);
 	const namespacePromise = readNamespace(cluster, namespace, signal);
+	const rejecting = findRejectingNamespace(history, log) ?? namespace;
+	const otherPromise = rejecting === namespace ? null : readNamespace(cluster, rejecting, signal);
 	const quotas = cluster.list(buildContextListQuery('v1', 'ResourceQuota', namespace), signal);
 	const kinds = discovery.ok ? await readAppliedKinds(session, history, discovery.value, signal) : null;
 	const webhooks =
@@ -262,9 +269,11 @@ const readClusterContext = async (
 			? notRequested
 			: await readUnavailableWebhooks({session, cluster, kinds, namespace: namespacePromise}, signal);
 	const {state} = await namespacePromise;
+	const other = await otherPromise;
 	const listed = await quotas;
 	return toKnown({
 		namespace: state,
+		...(other !== null && {otherNamespace: other.state}),
 		quotas: listed.ok
 			? toKnown(findExhaustedQuotas(listed.value))
 			: toUnknownFact('list resourcequotas', listed.problem),
@@ -308,7 +317,7 @@ export const readRelatedClusterFacts = async (
 		),
 		apisPromise,
 		readPermissions(session, cluster, history, signal),
-		readClusterContext(session, cluster, history, signal),
+		readClusterContext(session, cluster, {history, log}, signal),
 		readManagingControllers(cluster, release, signal),
 	]);
 	return {ownership, apis, permissions, clusterContext, owners: controllers};

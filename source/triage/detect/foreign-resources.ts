@@ -1,13 +1,10 @@
-import {filterOwnedElsewhere, type ObjectOwner, type OwnedObject, type PendingDeletion} from '../owners.ts';
+import {filterOwnedElsewhere, type ObjectOwner, type OwnedObject, type TerminatingResource} from '../owners.ts';
 import type {Evidence, Facts} from '../types.ts';
 import {formatNames, formatResource} from '../causes/cause.ts';
 import {describeTermination} from './cluster/conditions.ts';
 import {createEvidence, limitEvidence} from '../causes/evidence.ts';
 
 const maxListedTerminatingResources = 4;
-
-/** A resource that is being deleted, found through the manifest or its Helm ownership metadata. */
-type TerminatingResource = Pick<OwnedObject, 'address' | 'kind' | 'name'> & {readonly deletion: PendingDeletion};
 
 /** Returns the release's terminating resources. Empty if live resources were not read. */
 export const findTerminatingResources = ({
@@ -22,12 +19,15 @@ export const listUniqueFinalizers = (objects: readonly TerminatingResource[]): r
 	...new Set(objects.flatMap(({deletion}) => deletion.finalizers)),
 ];
 
+export const finalizerWarning =
+	'Do not remove finalizers while their controller can be restored: its cleanup would be skipped.';
+
 export const describeFinalizerWait = (finalizerNames: string): string =>
 	`a running controller for ${finalizerNames}, which removes the finalizer after cleanup`;
 
-export const buildTerminatingEvidence = (facts: Pick<Facts, 'ownership' | 'leftovers'>): readonly Evidence[] =>
+export const buildTerminatingEvidence = (resources: readonly TerminatingResource[]): readonly Evidence[] =>
 	limitEvidence(
-		findTerminatingResources(facts).map(({address, kind, name, deletion}) =>
+		resources.map(({address, kind, name, deletion}) =>
 			createEvidence(`${kind}/${name} is ${describeTermination(deletion)}`, address),
 		),
 		maxListedTerminatingResources,

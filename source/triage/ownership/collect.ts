@@ -56,7 +56,7 @@ const readLatestRelease = async (
 	session: CachedSession,
 	{namespace, name}: {readonly namespace: string; readonly name: string},
 	signal: AbortSignal,
-): Promise<Release | 'no-release' | 'unknown'> => {
+): Promise<Release | 'no-release' | 'uninstalled' | 'unknown'> => {
 	// The annotations name the target namespace, while Flux may keep the records in another one.
 	const reader = await createReader(session, signal);
 	const helmReleases = await listHelmReleases(reader, namespace);
@@ -80,7 +80,7 @@ const readLatestRelease = async (
 		readRecords(session, [newest], {limit: 1, what: `reading the latest revision of ${name}`}, signal),
 	);
 	const release = read.ok ? (read.value.records[0]?.decoded?.release ?? null) : null;
-	return release ?? 'unknown';
+	return release?.status === 'uninstalled' ? 'uninstalled' : (release ?? 'unknown');
 };
 
 /**
@@ -196,7 +196,7 @@ const checkOtherReleaseManifests = async (
 	const reads = new Map<string, ReturnType<typeof readAddresses>>();
 	return Promise.all(
 		owned.map(async (object): Promise<OwnedObject> => {
-			const {owner, address} = object;
+			const {owner} = object;
 			if (owner.kind !== 'other-release') {
 				return object;
 			}
@@ -207,6 +207,8 @@ const checkOtherReleaseManifests = async (
 			}
 
 			const addresses = (await reads.get(key)) ?? 'unknown';
+			// An error names a resource without its API group.
+			const address = formatResourceAddress(object);
 			const lists = typeof addresses === 'string' ? addresses : addresses.has(address) ? 'yes' : 'no';
 			return {...object, owner: {...owner, lists}};
 		}),

@@ -9,6 +9,7 @@ import {assessOption, runsRollback} from './assess.ts';
 import {adviseForOwners} from './gitops.ts';
 import {adviseOnHooks} from './hooks.ts';
 import type {Preflight} from './preflight.ts';
+import {repeatsFailedRollback} from './repetition.ts';
 import {recommendFix} from './undo.ts';
 
 function proposeForCause(facts: Facts, cause: Cause, blame: Blame | null): Advice {
@@ -113,6 +114,7 @@ export function recommend(facts: Facts, problem: Problem, blame: Blame | null, c
 	const assessed = proposal.options
 		// With a moved record, Helm would report success in the wrong namespace (verified on Helm 3 and 4).
 		.filter(({id}) => !(helmOptionIds.has(id) && hasMisplacedRecords(facts)))
+		.filter(option => !repeatsFailedRollback(facts.history, option))
 		.map(option =>
 			root.caution === undefined || option.id === 'inspect' ? option : addWarning(option, root.caution),
 		)

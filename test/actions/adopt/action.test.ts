@@ -428,7 +428,9 @@ describe('adopt --let-go', () => {
 	});
 });
 
-it('points to a release of the same name in another namespace', async () => {
-	const {stdout} = await runCli(['adopt', 'shop/fraud', 'deployment/web', '--demo', '--dry-run']);
-	expect(stdout).toEqual(wording('payments/fraud'));
+it('points to a release of the same name only if the resource is not in this namespace', async () => {
+	const missing = await runCli(['adopt', 'shop/fraud', 'deployment/fraud', '--demo', '--dry-run']);
+	expect(missing.stdout).toEqual(wording('payments/fraud'));
+	const present = await runCli(['adopt', 'shop/fraud', 'deployment/web', '--demo', '--dry-run']);
+	expect(present.stdout).not.toContain('payments/fraud');
 });

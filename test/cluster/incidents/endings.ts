@@ -145,7 +145,7 @@ export const endings: Readonly<Partial<Record<string, Ending>>> = {
 	),
 	'record-too-large': withFlags(/needs a smaller chart/v, '--set=lines=100'),
 	'definition-missing': withFlags(/does not serve a kind: Gadget.*or turn the resource off/sv, objectsFlag()),
-	'owned-by-a-release': withFlags(/ConfigMap shared belongs to release other/v, objectsFlag()),
+	'owned-by-a-release': withFlags(/ConfigMap shared belongs to release \S+other/v, objectsFlag()),
 
 	// The cluster's administrator
 	'webhook-down': removeAdmission(/needs ready pods behind the webhook/v, 'validatingwebhookconfiguration'),
@@ -187,7 +187,7 @@ export const endings: Readonly<Partial<Record<string, Ending>>> = {
 		cli.act('upgrade', 'api', '--install', `--chart=${chart('web')}`),
 	),
 	'wrong-namespace': {
-		states: [/but one exists elsewhere/v, /needs the release's namespace/v],
+		states: [/but that name exists elsewhere/v, /needs the release's namespace/v],
 		change: async ({trial, line}) => [...line, `--namespace=${trial.namespace}-copy`],
 	},
 };

@@ -404,7 +404,7 @@ export const additionalLiveCases: Readonly<Record<string, Case>> = {
 				{
 					severity: 'warning',
 					confidence: 'certain',
-					recommended: 'wait',
+					recommended: null,
 					title: 'Namespace shop is being deleted, along with the release.',
 				},
 			],
@@ -510,7 +510,7 @@ export const additionalLiveCases: Readonly<Record<string, Case>> = {
 				{
 					recommended: null,
 					meaning:
-						'Operator/main created the resource and would conflict with a chart that also includes it.',
+						'Operator/main manages the resource and would conflict with a chart that also includes it.',
 				},
 			],
 			[
@@ -521,6 +521,21 @@ export const additionalLiveCases: Readonly<Record<string, Case>> = {
 			[
 				'a resource that another release has since adopted',
 				withOwnershipConflict(otherReleaseOwner('yes')),
+				{recommended: 'upgrade'},
+			],
+			[
+				'a resource of a release without records',
+				withOwnershipConflict(otherReleaseOwner('no-release')),
+				{recommended: 'adopt'},
+			],
+			[
+				'a resource of an uninstalled release',
+				withOwnershipConflict(otherReleaseOwner('uninstalled')),
+				{recommended: 'adopt'},
+			],
+			[
+				'a resource of an unreadable release',
+				withOwnershipConflict(otherReleaseOwner('unknown')),
 				{recommended: null},
 			],
 			[
@@ -610,7 +625,7 @@ export const additionalLiveCases: Readonly<Record<string, Case>> = {
 					severity: 'critical',
 					confidence: 'certain',
 					recommended: 'wait',
-					title: 'web was uninstalled, but 1 resource is stuck terminating on example.test/guard.',
+					title: 'web has no release records, and 1 resource is stuck terminating on example.test/guard.',
 				},
 			],
 			[

@@ -98,8 +98,8 @@ export const errorCauses: CauseEntries = {
 		label: 'key missing',
 		title: 'A list entry lacks a required key',
 		meaning:
-			'Kubernetes merges this list by that key. It is missing or misspelled in the entry that the message prints.',
-		fix: 'Correct the key, including its case; if the deployed revision has the mistake, roll back to one without it',
+			'Kubernetes merges this list by that key. The entry without it may be in the chart, the stored manifest or the live resource.',
+		fix: 'Correct the key in the chart, and remove such an entry from the live resource',
 		rules: ['object-invalid'],
 		pattern: /does not contain declared merge key: (?<subject>\w+)/iu,
 	},

@@ -1,60 +1,23 @@
 import {extractRejectionReason} from '../../../explain/error-text.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount} from '../../../shared/format.ts';
-import {buildUpgradeOption, buildWaitOption} from '../../options/options.ts';
+import {buildWaitOption} from '../../options/options.ts';
 import {offerUpgrade} from '../../options/upgrade-options.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {detectFirst, formatResource, reportState} from '../../causes/cause.ts';
 import {buildStatusEvidence, createEvidence} from '../../causes/evidence.ts';
-import {buildTerminatingEvidence, findTerminatingResources} from '../foreign-resources.ts';
 import {describeUnreadyReason, findUnreadyResources} from '../live-state.ts';
 import {createFailureCause} from '../operations/failure.ts';
 import {detectRejection} from '../operations/rejection.ts';
 import type {Cause} from '../../causes/types.ts';
 import {
-	buildNamespaceEvidence,
 	buildQuotaEvidence,
 	buildWebhookEvidence,
 	classifyClusterRejection,
 	getExhaustedQuotas,
-	getTerminatingNamespace,
 	getUnavailableWebhooks,
 } from './conditions.ts';
-
-/** Nothing can be created in a terminating namespace (verified on Kubernetes 1.37.2). */
-const checkTerminatingNamespace = (facts: Facts): readonly Cause[] => {
-	const state = getTerminatingNamespace(facts);
-	if (state === null) {
-		return [];
-	}
-
-	const hasFinalizers = state.conditions.length > 0 || findTerminatingResources(facts).length > 0;
-	return reportState(facts, {
-		rule: 'cluster-blocks',
-		summary: `Namespace ${state.name} is being deleted, along with the release`,
-		meaning:
-			'The deletion cannot be canceled. Until it finishes, every install, upgrade and rollback in the namespace is rejected.',
-		evidence: [...buildNamespaceEvidence(state), ...buildTerminatingEvidence(facts)],
-		fixes: [
-			buildWaitOption(
-				hasFinalizers
-					? 'a running controller for each blocking finalizer, which removes the finalizer after cleanup'
-					: 'the deletion to finish; kubectl get namespace shows what it is waiting for',
-				'The deletion finishes. Anything stored outside the namespace remains.',
-			),
-			{
-				...buildUpgradeOption('Reinstalls the release in a new namespace.', 'helm upgrade --install'),
-				needs: ['a recreated or different namespace'],
-			},
-		],
-		recommended: hasFinalizers ? 'wait' : null,
-		avoid: [
-			'Do not remove finalizers from resources or the namespace: ' +
-				'external resources are orphaned, and old resources may reappear if the namespace is recreated.',
-			'Do not roll back: it is rejected too, and may leave a pending revision.',
-		],
-	});
-};
+import {describeFinishedDeletion, detectTerminatingNamespace} from './namespace.ts';
 
 /** Reports unavailable admission webhooks that match a kind in the manifest. They will reject the next write. */
 const checkUnavailableWebhooks = (facts: Facts): readonly Cause[] => {
@@ -164,14 +127,10 @@ const checkExhaustedQuotas = (facts: Facts): readonly Cause[] => {
 };
 
 /** Lists the cluster conditions that still block the release after a recorded failure. */
-const buildClusterBlockerEvidence = (facts: Facts): readonly Evidence[] => {
-	const state = getTerminatingNamespace(facts);
-	return [
-		...(state === null ? [] : buildNamespaceEvidence(state)),
-		...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
-		...getUnavailableWebhooks(facts).map(webhook => buildWebhookEvidence(webhook)),
-	];
-};
+const buildClusterBlockerEvidence = (facts: Facts): readonly Evidence[] => [
+	...getExhaustedQuotas(facts).map(quota => buildQuotaEvidence(quota)),
+	...getUnavailableWebhooks(facts).map(webhook => buildWebhookEvidence(webhook)),
+];
 
 const detectClusterBlocks = detectRejection('cluster-blocks', (facts, failure) => {
 	const {block, remedy, code} = classifyClusterRejection(failure.parsed.text) ?? {
@@ -193,14 +152,15 @@ const detectClusterBlocks = detectRejection('cluster-blocks', (facts, failure) =
 			'Do not roll back to work around this: a rollback faces the same check.',
 			'Do not delete the webhook configurations or policies of security tools.',
 		],
+		...(code === 'namespace-terminating' && describeFinishedDeletion(facts)),
 	});
 	return {...cause, code};
 });
 
 /** Reports the most severe cluster condition that blocks the release, even if no revision has failed yet. */
 export const detectClusterBlockers = detectFirst(
+	detectTerminatingNamespace,
 	detectClusterBlocks,
-	checkTerminatingNamespace,
 	checkRejectedPods,
 	checkUnavailableWebhooks,
 	checkExhaustedQuotas,

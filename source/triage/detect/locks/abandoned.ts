@@ -130,15 +130,9 @@ function adviseOnRollback(facts: Facts, pending: Revision): LockAdvice {
 	const attempts = facts.history.revisions.filter(
 		({status, abandoned}) => status === 'pending-rollback' && abandoned === null,
 	);
-	const repeated =
-		attempts.length > 1 ? `${attempts.length} rollbacks are pending: the cause has not been fixed` : null;
+	const repeated = attempts.length > 1 ? `${attempts.length} rollbacks are pending` : null;
 	const warning = to === null ? null : (warnAboutRetry(facts, pending, to) ?? (repeated && `${repeated}.`));
-	const retry = offerLastGoodRevision(
-		facts,
-		warning ??
-			'If either manifest uses a removed API, the rollback stays pending again. Preflight checks for that.',
-		warning === null ? 'medium' : 'high',
-	);
+	const retry = offerLastGoodRevision(facts, warning, warning === null ? 'medium' : 'high');
 	const best = retry === null || warning !== null ? 'mark-failed' : 'rollback';
 	return {
 		rule: 'pending-rollback',

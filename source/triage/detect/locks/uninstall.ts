@@ -23,6 +23,7 @@ import {
 import {
 	buildTerminatingEvidence,
 	describeFinalizerWait,
+	finalizerWarning,
 	findTerminatingResources,
 	listUniqueFinalizers,
 } from '../foreign-resources.ts';
@@ -44,7 +45,7 @@ const buildUninstallProgressEvidence = (facts: Facts): readonly Evidence[] => {
 				(remaining.length === 1 ? 'exists' : 'exist') +
 				(findTerminatingResources(facts).length === 0 ? ', and none is being deleted' : ''),
 		),
-		...buildTerminatingEvidence(facts),
+		...buildTerminatingEvidence(findTerminatingResources(facts)),
 	];
 };
 
@@ -125,7 +126,7 @@ export const detectUninstallStuck: Detector = facts => {
 							? 'Helm rejects upgrades because there is no deployed revision.'
 							: '')
 					).trim()
-				: 'Some resources were deleted and others may remain. First decide whether to remove or restore the release.',
+				: 'First decide whether to remove or restore the release.',
 		evidence: [
 			createRecordEvidence(
 				last,
@@ -175,7 +176,7 @@ export const detectUninstallStuck: Detector = facts => {
 		],
 		recommended: recommendStuckUninstallOption(facts),
 		avoid: [
-			'Do not remove finalizers: the external resources they clean up would be left behind.',
+			finalizerWarning,
 			'Do not delete the release ' +
 				`${getRevisionsVisibleToHelm(history).length === 1 ? 'record' : 'records'}: ` +
 				'the remaining resources would be orphaned.',

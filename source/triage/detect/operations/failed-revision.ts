@@ -166,10 +166,7 @@ export const detectFailedRevision: Detector = facts => {
 			rule: 'wait-timed-out',
 			...describeTimeout(facts, last),
 			evidence: [...buildUnreadyEvidence(facts), ...records, ...buildMatchEvidence(facts), unchecked],
-			...advise(
-				'Fix the resources that are not ready, then retry the upgrade. ' +
-					'Hooks run again, and manual edits are reverted or cause conflicts.',
-			),
+			...advise('Hooks run again, and manual edits are reverted or cause conflicts.'),
 		});
 	}
 
@@ -189,6 +186,6 @@ export const detectFailedRevision: Detector = facts => {
 			...buildLiveEvidence(facts),
 			unchecked,
 		],
-		...advise('Fix the cause, then retry the upgrade. Helm compares against the deployed revision.'),
+		...advise('Helm compares against the deployed revision.'),
 	});
 };

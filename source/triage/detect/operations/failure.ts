@@ -199,6 +199,8 @@ export type FailureDetails = {
 	/** What must be fixed before the upgrade is retried. */
 	readonly needs: string;
 	readonly effect: string;
+	/** The cluster shows the cause, so the catalogue's general description does not replace this one. */
+	readonly isObserved?: boolean;
 	/** Omits the rollback option, because it would fail the same way or change nothing. */
 	readonly isRollbackIneffective?: boolean;
 	/** Defaults to `upgrade`. Null recommends nothing. */
@@ -269,7 +271,7 @@ export const linkFailure = ({revision, parsed}: OperationFailure): Pick<Cause, '
 /** Reports a failed operation, with an option to retry the upgrade once the cause is fixed. */
 export function createFailureCause(facts: Facts, failure: OperationFailure, input: FailureDetails): Cause {
 	const {row, confidence, parsed, revision} = failure;
-	const known = describeKnownError(facts, parsed);
+	const known = input.isObserved === true ? null : describeKnownError(facts, parsed);
 	const resource = parsed.isBroad ? '' : formatResourceForTitle(parsed.object, '');
 	const details = {
 		...input,

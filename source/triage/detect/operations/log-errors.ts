@@ -6,12 +6,7 @@ import {getLastRevision, getRevisionsVisibleToHelm} from '../../../release/histo
 import {isRollback} from '../../revisions.ts';
 import type {Evidence, Facts} from '../../types.ts';
 import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
-import {
-	buildLatestRevisionEvidence,
-	buildSameNameEvidence,
-	createEvidence,
-	createRecordEvidence,
-} from '../../causes/evidence.ts';
+import {buildLatestRevisionEvidence, createEvidence, createRecordEvidence} from '../../causes/evidence.ts';
 import type {Cause} from '../../causes/types.ts';
 import {describeError} from './error-cause.ts';
 import {
@@ -107,7 +102,7 @@ export function reportLogError(facts: Facts, logError: ExplainFinding): readonly
 				? null
 				: createEvidence(`resource: ${formatResourceAddress(logError.object)}`, quote.where),
 			...(last === null
-				? [buildLatestRevisionEvidence(null), ...buildSameNameEvidence(facts)]
+				? [buildLatestRevisionEvidence(null)]
 				: [createRecordEvidence(last, `status of the latest revision: ${last.status ?? 'none'}`)]),
 		],
 		avoid: [

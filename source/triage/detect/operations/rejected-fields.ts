@@ -9,6 +9,7 @@ import {isSameResource, listLiveResources} from '../../facts/workloads.ts';
 import {offerKeepEdit} from '../../edits/keep-edits.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {describeRewrites} from '../../edits/revert-edits.ts';
+import {describeKeylessEntries} from './merge-keys.ts';
 import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
@@ -104,7 +105,9 @@ export const detectImmutableField = detectRejection('immutable-field', (facts, f
 		notChecked: 'the live value of the field, and the impact of recreating the resource',
 		avoid: [
 			'Do not force replacement: most kinds reject that too, and where it works the resource is deleted first.',
-			'Do not delete PVCs to work around this: their data would be lost.',
+			...(/^(?:StatefulSet|PersistentVolume)/u.test(failure.parsed.object?.kind ?? '')
+				? ['Do not delete PVCs to work around this: their data would be lost.']
+				: []),
 			'Do not delete the resource until you know the impact: ' +
 				'old ReplicaSet pods keep serving after a selector change, and a deleted binding revokes ' +
 				'permissions.',
@@ -113,20 +116,22 @@ export const detectImmutableField = detectRejection('immutable-field', (facts, f
 });
 
 export const detectObjectInvalid = detectRejection('object-invalid', (facts, failure, search) => {
+	const lacksKey = describeKnownError(facts, failure.parsed)?.code === 'merge-key-missing';
+	const keyless = lacksKey ? describeKeylessEntries(facts) : null;
+	if (keyless !== null) {
+		return createFailureCause(facts, failure, keyless);
+	}
+
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
 	const reason = extractRejectionReason(failure.parsed.text);
 	const details = [failure.parsed.path, reason].filter(part => part !== null);
 	return createFieldCause(facts, failure, blameRejectedField(facts, failure, search), {
 		problem: [`${object} is invalid`, ...details].join(': '),
-		meaning:
-			'The chart renders invalid output with these values. A retry fails the same way until you change them.',
-		needs: 'a fix for the template or value named in the error',
+		meaning: 'A retry without a change fails the same way.',
+		needs: 'a fix for the field named in the error',
 		effect: 'Applies the corrected resources and any that the failed attempt did not reach.',
 		notChecked: 'the live resource',
-		avoid: [
-			'Do not force the upgrade: the resource would still be invalid.',
-			'Do not edit the live resource instead: the next upgrade fails the same way.',
-		],
+		avoid: ['Do not force the upgrade: the resource would still be invalid.'],
 	});
 });
 
@@ -189,7 +194,6 @@ export const detectApplyConflict = detectRejection('apply-conflict', (facts, fai
 		avoid: [
 			'Do not use --force-conflicts routinely: it overwrites every conflicting field in the release and ' +
 				'keeps fighting controllers.',
-			'Do not force conflicts if the field manager is helm: another release applies the same resource.',
 		],
 	});
 	if (upgrade !== null) {

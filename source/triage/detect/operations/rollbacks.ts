@@ -8,12 +8,7 @@ import {
 } from '../../../release/history/revisions.ts';
 import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import {formatNumberRanges} from '../../../shared/format.ts';
-import {
-	buildRollbackOption,
-	buildUpgradeOption,
-	implicitTargetWarning,
-	offerLastGoodRevision,
-} from '../../options/options.ts';
+import {buildRollbackOption, implicitTargetWarning, offerLastGoodRevision} from '../../options/options.ts';
 import {offerRetry} from '../../options/upgrade-options.ts';
 import {compareReleaseManifests, toDecodedRevision} from '../../revisions.ts';
 import type {Facts} from '../../types.ts';
@@ -160,13 +155,7 @@ const checkFailedDefaultTarget = (facts: Facts): readonly Cause[] => {
 			...buildMatchEvidence(facts),
 			noteIfNotLive(facts, `whether revision ${last.revision} is applied and ready`),
 		],
-		fixes: [
-			rollback,
-			offerRetry(
-				facts,
-				'Fix the resources that are not ready, then retry: a failed revision does not block upgrades.',
-			),
-		],
+		fixes: [rollback, offerRetry(facts, 'A failed revision does not block upgrades.')],
 		recommended: liveStatus === 'no' ? best : null,
 		avoid: [implicitTargetWarning, historyPruningWarning],
 	});
@@ -213,7 +202,7 @@ export const detectRollbackNoEffect: Detector = facts => {
 		rule: 'rollback-no-effect',
 		confidence: 'likely',
 		summary: `Rollback to revision ${target} changed nothing: revision ${before.revision.revision} had the same manifest`,
-		meaning: 'The cause of the problem is in something that Helm does not store or does not patch.',
+		meaning: 'Any problem that remains was not caused by a difference between these two manifests.',
 		evidence: [
 			buildStatusEvidence(last),
 			createRecordEvidence(before.revision, 'the revision before the rollback has an identical manifest'),
@@ -225,16 +214,13 @@ export const detectRollbackNoEffect: Detector = facts => {
 			),
 		],
 		fixes: [
-			buildUpgradeOption(
-				'Find the drift, then fix it in the chart or values: an upgrade patches the fields that it changes.',
-			),
 			offerLastGoodRevision(
 				facts,
 				`Revision ${to} is the last successful one with a different manifest. It may have the same problem.`,
 			),
 		],
 		avoid: [
-			'Do not repeat the rollback: client-side apply sends only the differences between two manifests, and there are none.',
+			'Do not repeat the rollback: it applies the same manifest again.',
 			"Do not rely on Helm's success message: it appears even if nothing changed.",
 		],
 	});

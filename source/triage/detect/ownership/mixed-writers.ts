@@ -112,7 +112,7 @@ const maxListedPatchedResources = 3;
  * Matches errors about incompatible flags or flags of another Helm version. This rule's other errors concern resources.
  */
 const flagErrorPattern =
-	/server-?side|force|unknown (?:shorthand )?flag|none of the others|invalid (?:argument|wait input)|apply method/iu;
+	/server-?side apply method|serverSideApply disabled|force replace together|unknown wait strategy|unknown (?:shorthand )?flag|none of the others|invalid (?:argument|wait input)/iu;
 
 const describeWriterFailure = (failure: OperationFailure): Parameters<typeof createFailureCause>[2] =>
 	flagErrorPattern.test(failure.parsed.text)
@@ -302,9 +302,10 @@ export const detectMixedWriters: Detector = facts => {
 			},
 		],
 		avoid: [
-			'Do not manually roll back a release that a controller manages: it reverts the rollback within minutes.',
-			'Do not alternate between Helm 3 and Helm 4: each switch loses fields of the release record.',
-			'Do not use --force-replace with server-side apply.',
+			owner !== undefined &&
+				'Do not manually roll back a release that a controller manages: its next deploy reverts the rollback.',
+			findHelm3AfterHelm4(facts) !== null &&
+				'Do not alternate between Helm 3 and Helm 4: each switch loses fields of the release record.',
 		],
 	});
 };

@@ -1,43 +1,35 @@
+import {parseReportedOwner} from '../../../explain/causes.ts';
 import {formatResourceAddress, type ResourceAddress} from '../../../manifest/address.ts';
+import {getTargetNamespace} from '../../../release/history/identity.ts';
 import {createEvidence} from '../../causes/evidence.ts';
-import {
-	createFailureCause,
-	findOperationFailure,
-	formatResourceForTitle,
-	type FailureDetails,
-} from '../operations/failure.ts';
+import {createFailureCause, findOperationFailure, type FailureDetails} from '../operations/failure.ts';
 import {formatResourceOwner} from '../foreign-resources.ts';
 import {buildAdoptOption, buildUpgradeOption} from '../../options/options.ts';
 import {offerUpgrade, whyUnrecordedChart} from '../../options/upgrade-options.ts';
-import type {ObjectOwner, OwnedObject} from '../../owners.ts';
+import {isOwnerGone, type ObjectOwner, type OwnedObject} from '../../owners.ts';
 import type {Facts, Option} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
 
 /** The owner according to the metadata listed in Helm's error (verified on Helm 3.22.0 and 4.3.1). */
-type ReportedOwner = 'another' | 'nobody' | 'unknown';
-
-const parseReportedOwner = (text: string): ReportedOwner => {
-	if (/release-name" must equal|current value is/u.test(text)) {
-		return 'another';
+function getReportedOwner({release}: Facts, text: string): ObjectOwner {
+	const {name, namespace} = parseReportedOwner(text);
+	if (name !== undefined || namespace !== undefined) {
+		return {
+			kind: 'other-release',
+			name: name ?? release.name,
+			namespace: namespace ?? getTargetNamespace(release) ?? 'default',
+			lists: 'unknown',
+		};
 	}
 
-	return text.includes('missing key "meta.helm.sh/release-name"') ? 'nobody' : 'unknown';
-};
+	const isUnmarked = text.includes('missing key "meta.helm.sh/release-name"') && !text.includes('current value is');
+	return isUnmarked ? {kind: 'nobody'} : {kind: 'unknown', verb: null};
+}
 
-const owningReleasePattern = /release-name" must equal "[^"]*": current value is "(?<name>[^"]+)"/u;
-
-const owningNamespacePattern = /release-namespace" must equal "[^"]*": current value is "(?<name>[^"]+)"/u;
-
-/** Two installations of a chart collide on its cluster-scoped resources. */
-const describeSecondInstallation = (object: string): Partial<FailureDetails> => ({
-	recommended: 'upgrade',
-	upgrade: {
-		...buildUpgradeOption('The other release keeps its resource. If you meant that release, correct --namespace.'),
-		title: `Rename or disable ${object} in this release`,
-		needs: [
-			'another release name, a fullnameOverride or a value that disables it; then run the failed command again',
-		],
-	},
+const offerRename = (object: string, effect: string): Option => ({
+	...buildUpgradeOption(effect),
+	title: `Rename or disable ${object} in this release`,
+	needs: ['a chart or values that rename or omit it; then run the failed command again'],
 });
 
 const buildAdoptConflictOption = (facts: Facts, object: string, address: ResourceAddress | null): Option =>
@@ -66,12 +58,6 @@ const offerAdoptingUpgrade = (facts: Facts, object: string, address: ResourceAdd
 				},
 			];
 
-const ownershipExplanations: Readonly<Record<ReportedOwner, string>> = {
-	another: "The resource has another release's ownership metadata. Adopting it would take it from that release.",
-	nobody: 'The resource has no Helm ownership metadata: a user, script, controller or hook created it.',
-	unknown: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
-};
-
 /** Helm gives hooks no ownership metadata, so it rejects one that has become a regular resource. */
 function explainFormerHook({history}: Facts, address: ResourceAddress | null): string | null {
 	const source = history.revisions.find(({record}) =>
@@ -93,10 +79,11 @@ const otherReleaseClauses: Readonly<Record<Extract<ObjectOwner, {readonly kind: 
 	yes: 'whose latest revision includes it',
 	no: 'whose latest revision does not include it',
 	'no-release': 'which has no release records',
+	uninstalled: 'which was uninstalled',
 	unknown: 'whose latest record was not read',
 };
 
-const describeLiveOwner = ({owner}: OwnedObject): string => {
+const describeLiveOwner = (owner: ObjectOwner): string => {
 	switch (owner.kind) {
 		case 'other-release': {
 			return `it has ownership metadata for ${formatResourceOwner(owner)}, ${otherReleaseClauses[owner.lists]}`;
@@ -124,19 +111,70 @@ const describeLiveOwner = ({owner}: OwnedObject): string => {
 	}
 };
 
+type OwnerAdvice = Partial<FailureDetails> & Pick<FailureDetails, 'problem' | 'meaning'>;
+
 /** Adoption is never offered for a resource that has an owner. */
-const describeLiveConflict = (live: OwnedObject, reported: ReportedOwner): Partial<FailureDetails> => {
-	const {owner, address} = live;
-	const isUnknown = owner.kind === 'unknown';
-	return {
-		liveEvidence: [{...createEvidence(`live resource: ${describeLiveOwner(live)}`, address), seen: !isUnknown}],
-		...(reported === 'nobody' && owner.kind !== 'nobody' && !isUnknown && {first: [], recommended: null}),
-		...((owner.kind === 'this-release' || owner.kind === 'absent') && {recommended: 'upgrade'}),
-		...(owner.kind === 'controller' && {
-			meaning: `${owner.by} created the resource and would conflict with a chart that also includes it.`,
-		}),
-	};
-};
+function adviseOnOwner(facts: Facts, address: ResourceAddress | null, owner: ObjectOwner): OwnerAdvice {
+	const object = address === null ? 'a resource' : `${address.kind} ${address.name}`;
+	const adoption = {
+		first: [buildAdoptConflictOption(facts, object, address), ...offerAdoptingUpgrade(facts, object, address)],
+		needs: 'the resource adopted',
+		recommended: 'adopt',
+	} as const;
+	const problem = `${object} exists outside this release`;
+	switch (owner.kind) {
+		case 'nobody': {
+			const meaning = explainFormerHook(facts, address) ?? 'The resource has no Helm ownership metadata.';
+			return {...adoption, problem, meaning};
+		}
+
+		case 'other-release': {
+			if (isOwnerGone({owner})) {
+				return {
+					...adoption,
+					problem: `${object} was left by ${formatResourceOwner(owner)}, ${otherReleaseClauses[owner.lists]}`,
+					meaning:
+						'Helm refuses it until its ownership metadata names this release, and reports only the first such resource.',
+				};
+			}
+
+			return {
+				problem: `${object} belongs to ${formatResourceOwner(owner)}`,
+				meaning: `Its ownership metadata names that release, ${otherReleaseClauses[owner.lists]}. The adopt action lists the steps to move it.`,
+				upgrade: offerRename(
+					object,
+					'The other release keeps its resource. If you meant that release, correct the name or --namespace.',
+				),
+				recommended: owner.lists === 'yes' ? 'upgrade' : null,
+			};
+		}
+
+		case 'controller': {
+			return {
+				problem,
+				meaning: `${owner.by} manages the resource and would conflict with a chart that also includes it.`,
+				upgrade: offerRename(object, `${owner.by} keeps its resource.`),
+			};
+		}
+
+		case 'this-release':
+		case 'absent': {
+			return {
+				problem: `${object} already existed`,
+				meaning: `The resource was read again: ${describeLiveOwner(owner)}.`,
+				needs: 'a chart that renders the resource only once',
+				recommended: 'upgrade',
+			};
+		}
+
+		case 'unknown': {
+			return {
+				problem,
+				meaning: 'Helm does not adopt a resource whose ownership metadata is missing or names another release.',
+			};
+		}
+	}
+}
 
 export const detectOwnershipConflict: Detector = facts => {
 	const failure = findOperationFailure(facts, 'ownership-refused');
@@ -144,41 +182,24 @@ export const detectOwnershipConflict: Detector = facts => {
 		return [];
 	}
 
-	const object = formatResourceForTitle(failure.parsed.object, 'a resource');
-	const reportedOwner = parseReportedOwner(failure.parsed.text);
-	const name = owningReleasePattern.exec(failure.parsed.text)?.groups?.['name'];
-	const namespace = owningNamespacePattern.exec(failure.parsed.text)?.groups?.['name'];
-	const owner = namespace === undefined ? name : `${namespace}/${name ?? facts.release.name}`;
 	const live = findConflictingResource(facts, failure.parsed.object);
+	const isRead = live !== null && live.owner.kind !== 'unknown';
+	const owner = isRead ? live.owner : getReportedOwner(facts, failure.parsed.text);
 	return [
 		createFailureCause(facts, failure, {
-			problem: `${object} ${owner === undefined ? 'exists outside this release' : `belongs to release ${owner}`}`,
-			meaning:
-				(reportedOwner === 'nobody' ? explainFormerHook(facts, failure.parsed.object) : null) ??
-				ownershipExplanations[reportedOwner],
-			needs:
-				'the ownership resolved: adopt an unowned resource (the adopt action, or Helm with --take-ownership once), ' +
-				'rename or move one from another release (the adopt action lists the steps), or omit one that a ' +
-				'controller owns',
+			needs: 'the resource adopted if it has no owner, and otherwise renamed or omitted',
 			effect: 'Helm creates or adopts the resource and continues.',
 			notChecked: 'the owners of the live resource, and whether another release includes it',
-			first:
-				reportedOwner === 'nobody'
-					? [
-							buildAdoptConflictOption(facts, object, failure.parsed.object),
-							...offerAdoptingUpgrade(facts, object, failure.parsed.object),
-						]
-					: [],
-			recommended: reportedOwner === 'nobody' ? 'adopt' : null,
+			liveEvidence: isRead ? [createEvidence(`live resource: ${describeLiveOwner(owner)}`, live.address)] : [],
+			recommended: null,
 			avoid: [
-				...(live?.owner.kind === 'controller'
-					? [`Do not adopt the resource: ${live.owner.by} manages it and will revert your changes.`]
+				...(owner.kind === 'controller'
+					? [`Do not adopt the resource: ${owner.by} manages it and will revert your changes.`]
 					: []),
 				'Do not add --take-ownership to a pipeline: it silently takes resources from other releases.',
 				'Do not delete and recreate a resource that stores data or serves traffic.',
 			],
-			...(namespace !== undefined && describeSecondInstallation(object)),
-			...(live !== null && describeLiveConflict(live, reportedOwner)),
+			...adviseOnOwner(facts, failure.parsed.object, owner),
 		}),
 	];
 };

@@ -5,7 +5,7 @@ import {reportState} from '../../causes/cause.ts';
 import {formatResourceList, formatResourceOwner, getForeignOwnedResources} from '../foreign-resources.ts';
 import {createEvidence, createUncheckedEvidence} from '../../causes/evidence.ts';
 import {buildAdoptOption, buildRepairOption, buildUpgradeOption, formatKeepSuggestion} from '../../options/options.ts';
-import type {ObjectOwner, OwnedObject} from '../../owners.ts';
+import {isOwnerGone, type ObjectOwner, type OwnedObject} from '../../owners.ts';
 import type {Evidence, Facts, Option, OptionId} from '../../types.ts';
 import type {Detector} from '../../causes/types.ts';
 
@@ -21,6 +21,7 @@ const buildOtherReleaseEvidence = ({
 		yes: `the latest revision of release ${release} includes it`,
 		no: `the latest revision of release ${release} does not include it: only the ownership metadata remains`,
 		'no-release': `release ${release} has no records: it was uninstalled or stores them elsewhere`,
+		uninstalled: `release ${release} was uninstalled`,
 		unknown: `whether release ${release} includes it: its latest record was not read`,
 	};
 	return (lists === 'unknown' ? createUncheckedEvidence : createEvidence)(
@@ -130,8 +131,6 @@ const buildRemoveFromChartOption = (
 	],
 });
 
-const isOwnerGone = ({owner}: OwnedObject): boolean => owner.kind === 'other-release' && owner.lists === 'no-release';
-
 /**
  * A resource can be reclaimed directly only if its owning release no longer exists. Otherwise the owner must give it
  * up.
@@ -222,9 +221,10 @@ export const detectStolenResources: Detector = facts => {
 		recommended: foreignOwned.every(isOwnerGone) ? 'adopt' : protection,
 		avoid: [
 			`Do not uninstall this release: Helm before 4.3 deletes ${objects} regardless of ownership.`,
-			`Do not upgrade or roll back while the manifest includes ${objects}: Helm silently takes ownership from ${ownerLabel}.`,
+			!foreignOwned.every(isOwnerGone) &&
+				`Do not upgrade or roll back while the manifest includes ${objects}: Helm silently takes ownership from ${ownerLabel}.`,
 			...(first.owner.kind === 'controller'
-				? [`Do not edit ${objects} manually: ${ownerLabel} will overwrite your changes.`]
+				? [`Do not edit ${objects} manually: ${ownerLabel} may overwrite your changes.`]
 				: []),
 		],
 	});

@@ -79,6 +79,18 @@ export const detectCorruptRecord: Detector = facts => {
 				revision === (first.revisions[0] ?? null) && (decodeError !== null || record.decoded?.ok === false),
 		) ??
 		null;
+	if (broken?.decodeError?.code === 'too-big') {
+		return reportState(facts, {
+			rule: 'corrupt-record',
+			symptoms: isCritical ? misleadingStates : [],
+			severity: 'warning',
+			confidence: 'cannot-tell',
+			summary: `The record of revision ${broken.revision ?? 'unknown'} is too large for helm-triage to read`,
+			meaning: broken.decodeError.hint,
+			evidence: [createEvidence(broken.decodeError.message, broken.record.object.name)],
+		});
+	}
+
 	const unreadable = broken !== null && broken.record.decoded?.ok === false;
 	return reportState(facts, {
 		rule: 'corrupt-record',

@@ -8,6 +8,7 @@ import {buildSameNameEvidence, createEvidence, limitEvidence} from '../../causes
 import {
 	buildTerminatingEvidence,
 	describeFinalizerWait,
+	finalizerWarning,
 	findTerminatingResources,
 	formatResourceList,
 	listUniqueFinalizers,
@@ -18,8 +19,8 @@ import type {Cause} from '../../causes/types.ts';
 const maxFinalizerOptions = 3;
 
 /** Offers to remove finalizers. This is never recommended, because their controllers may still be running. */
-export const buildFinalizerOptions = (facts: Facts): readonly Option[] =>
-	finalizerOffers(facts)
+export const buildFinalizerOptions = (facts: Facts, resources = findTerminatingResources(facts)): readonly Option[] =>
+	finalizerOffers(facts, resources)
 		.slice(0, maxFinalizerOptions)
 		.map(offer => buildRepairOption(facts, {...offer, undo: 'None: deleted resources cannot be restored.'}));
 
@@ -72,7 +73,7 @@ export const checkMissingRecords = (facts: Facts): readonly Cause[] => {
 		meaning: areAllKept
 			? 'All have helm.sh/resource-policy: keep, so an uninstall may have left them on purpose.'
 			: 'The resources keep running, but Helm no longer tracks them: ' +
-				'upgrade and rollback fail with "release: not found". An uninstall would have deleted them.',
+				'upgrade and rollback fail with "release: not found".',
 		evidence: [
 			buildNoRecordEvidence(facts),
 			...buildOrphanEvidence(objects, name),
@@ -122,17 +123,14 @@ export const checkTerminatingOrphans = (facts: Facts): readonly Cause[] => {
 	return reportState(facts, {
 		rule: 'uninstall-stuck',
 		summary:
-			`${name} was uninstalled, but ` +
+			`${name} has no release records, and ` +
 			`${formatCount(terminating.length, 'resource is', 'resources are')} stuck ` +
 			`terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}`,
-		meaning:
-			'Helm has deleted the release records and will not retry. The deletion cannot be canceled; ' +
-			'it finishes when the last finalizer is removed.',
+		meaning: 'The deletion cannot be canceled; ' + 'it finishes when the last finalizer is removed.',
 		evidence: [
 			buildNoRecordEvidence(facts),
-			...buildTerminatingEvidence(facts),
+			...buildTerminatingEvidence(terminating),
 			...buildOrphanEvidence(remaining, name),
-			...buildSameNameEvidence(facts),
 		],
 		fixes: [
 			buildWaitOption(
@@ -148,7 +146,7 @@ export const checkTerminatingOrphans = (facts: Facts): readonly Cause[] => {
 		],
 		recommended: finalizers.length === 0 ? null : 'wait',
 		avoid: [
-			'Do not remove finalizers: the external resources they protect would be orphaned.',
+			finalizerWarning,
 			'Do not install until the deletion finishes: Helm adopts the resources, but they are still deleted.',
 		],
 	});

@@ -1,3 +1,6 @@
+import {buildImportCommand} from '../../../explain/tool-resources.ts';
+import type {ToolResource} from '../../../explain/types.ts';
+import {quoteCommand} from '../../../helm/command.ts';
 import {getDeployedRevision, getLastRevision, getRevisionsVisibleToHelm} from '../../../release/history/revisions.ts';
 import {recommendRevision} from '../../../release/history/rollback-target.ts';
 import {isPending} from '../../../release/history/status.ts';
@@ -8,7 +11,7 @@ import {buildRollbackOption, buildUpgradeOption, offerLastGoodRevision} from '..
 import {offerRetry} from '../../options/upgrade-options.ts';
 import {isPartialHistory} from '../../revisions.ts';
 import type {Facts, Option, OptionId} from '../../types.ts';
-import {reportState} from '../../causes/cause.ts';
+import {buildFix, reportState} from '../../causes/cause.ts';
 import {
 	buildAnomalyEvidence,
 	buildDeployedEvidence,
@@ -56,10 +59,10 @@ const checkReleaseNotFound = (facts: Facts): readonly Cause[] => {
 		logError,
 		confidence: elsewhere.known ? 'likely' : 'cannot-tell',
 		summary: existsElsewhere
-			? `There is no ${subject}, but one exists elsewhere`
+			? `There is no ${subject}, but that name exists elsewhere`
 			: `There is no ${subject}: nothing to upgrade`,
 		meaning: existsElsewhere
-			? `The release is in ${formatSameNameLocations(facts)}: the command used the wrong namespace or storage driver.`
+			? `A release of that name is in ${formatSameNameLocations(facts)}. It may be unrelated, so check which one the command was meant for.`
 			: elsewhere.known
 				? 'It was never installed here, its records were deleted, or it uses another storage driver.'
 				: 'Other namespaces could not be checked with your permissions.',
@@ -72,7 +75,7 @@ const checkReleaseNotFound = (facts: Facts): readonly Cause[] => {
 			existsElsewhere
 				? {
 						...buildUpgradeOption('Upgrades the existing release instead of installing a duplicate.'),
-						title: 'Upgrade the existing release',
+						title: 'If you meant that release, upgrade it there',
 						needs: ["the release's namespace, context and storage driver"],
 					}
 				: {
@@ -84,7 +87,7 @@ const checkReleaseNotFound = (facts: Facts): readonly Cause[] => {
 					},
 		],
 		avoid: [
-			'Do not run upgrade --install here until you have located the release: it would install a duplicate.',
+			'Do not run upgrade --install here until you have checked the location: it may install a duplicate.',
 			'Do not uninstall anything to clean up.',
 		],
 	});
@@ -106,10 +109,8 @@ const checkWrongLocation = (facts: Facts): readonly Cause[] => {
 		severity: 'warning',
 		logError,
 		confidence: 'likely',
-		summary: `Revision ${last.revision} is deployed here: the command in the log ran somewhere else`,
-		meaning:
-			'Helm also reports "has no deployed releases" for a wrong namespace, context or storage driver. ' +
-			'The error is not about this release.',
+		summary: `Revision ${last.revision} is deployed here: the log is older, or from somewhere else`,
+		meaning: 'Helm also reports "has no deployed releases" for a wrong namespace, context or storage driver.',
 		evidence: [
 			createEvidence(`failed: ${getFirstLine(logError.text)}`, formatLogLocation(facts, logError)),
 			buildDeployedEvidence(last),
@@ -228,8 +229,31 @@ const describeNameConflict = (last: Revision): string => {
 
 	return last.status === 'uninstalled' || last.status === 'uninstalling'
 		? 'The release was uninstalled with --keep-history, or only partly, so the name is still in use.'
-		: 'Upgrade the existing release instead.';
+		: 'Use the existing release instead.';
 };
+
+function offerExistingRelease({release}: Facts, last: Revision, toolResource: ToolResource | undefined): Option {
+	if (last.status === 'uninstalled') {
+		return buildUpgradeOption(
+			'Recreates the resources and continues the revision numbers.',
+			'helm upgrade --install',
+		);
+	}
+
+	if (toolResource === undefined) {
+		return buildUpgradeOption('Upgrades the existing release to the chart.', 'helm upgrade --install');
+	}
+
+	const command = quoteCommand(
+		buildImportCommand(toolResource, {namespace: release.namespace, release: release.name}),
+	);
+	return buildFix(
+		`Import the release into ${capitalize(toolResource.tool)}`,
+		{command, needs: ["the project's directory and state"]},
+		'Changes only the state. The next run upgrades the release instead of installing it.',
+		'Remove the resource from the state.',
+	);
+}
 
 export const detectNameInUse: Detector = facts => {
 	const {history} = facts;
@@ -239,6 +263,8 @@ export const detectNameInUse: Detector = facts => {
 	}
 
 	const last = getLastRevision(history);
+	const {toolResource} = failure.parsed;
+	const fix = last && offerExistingRelease(facts, last, toolResource);
 	const isBusy = last === null || isPending(last.status) || last.status === 'uninstalling';
 	return reportState(facts, {
 		rule: 'name-in-use',
@@ -268,24 +294,16 @@ export const detectNameInUse: Detector = facts => {
 					]),
 			createUncheckedEvidence('live resources from an earlier install'),
 		],
-		fixes:
-			last === null
-				? []
-				: [
-						{
-							...buildUpgradeOption(
-								`${last.status === 'uninstalled' ? 'Recreates the resources and continues the revision numbers' : 'Upgrades the existing release to the chart'}.`,
-								'helm upgrade --install',
-							),
-							...(isBusy && {needs: ['the unfinished operation resolved first (see its finding)']}),
-						},
-					],
-		recommended: isBusy ? null : 'upgrade',
+		fixes: [
+			fix && isBusy
+				? {...fix, command: null, needs: ['the unfinished operation resolved first (see its finding)']}
+				: fix,
+		],
+		recommended: isBusy ? null : fix!.id,
 		avoid: [
 			'Do not delete the records to free the name while the resources exist: the next install may conflict with them.',
 			'Do not install under another name: both releases would claim the same resources.',
-			"Do not uninstall to reinstall: the chart's PVCs and their data would be deleted. " +
-				'In Terraform, import the release instead.',
+			"Do not uninstall to reinstall: the chart's PVCs and their data would be deleted.",
 		],
 	});
 };

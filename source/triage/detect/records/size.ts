@@ -132,7 +132,7 @@ export const detectRecordTooLarge: Detector = facts => {
 				needs: [
 					'a smaller ' +
 						`chart${parts.length === 0 ? '' : ` (largest part of the latest record: ${parts[0]})`}: ` +
-						'exclude files with .helmignore, move out dashboards and CRDs, or split the chart; ' +
+						'exclude files with .helmignore, or split the chart; ' +
 						'then helm-triage upgrade with --chart',
 				],
 			},

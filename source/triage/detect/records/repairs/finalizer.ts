@@ -1,4 +1,5 @@
 import {findTerminatingResources} from '../../foreign-resources.ts';
+import {isThirdPartyFinalizer, type TerminatingResource} from '../../../owners.ts';
 import type {Facts} from '../../../types.ts';
 import {createRepairSuggestion, type RepairSuggestion} from './offer.ts';
 
@@ -32,20 +33,21 @@ export const describeFinalizerPurpose = (finalizer: string): string =>
 	knownFinalizerPurposes.find(([prefix]) => finalizer.startsWith(prefix))?.[1] ??
 	`unknown cleanup by its controller (${finalizer.split('/')[0]}), often of external resources, which would be left behind`;
 
-/** Lists the finalizers on the release's terminating resources, except those that the control plane removes itself. */
+/** Leaves out the finalizers that the control plane removes itself. */
 const findBlockingFinalizers = (
-	facts: Facts,
+	resources: readonly TerminatingResource[],
 ): ReadonlyArray<{readonly address: string; readonly open: string; readonly deletion: string}> =>
-	findTerminatingResources(facts).flatMap(({address, deletion}) =>
+	resources.flatMap(({address, deletion}) =>
 		deletion.finalizers
-			.filter(
-				name => name.includes('/') && !name.startsWith('kubernetes.io/') && !name.includes('.kubernetes.io/'),
-			)
+			.filter(name => isThirdPartyFinalizer(name))
 			.map(finalizerName => ({address, open: finalizerName, deletion: deletion.since})),
 	);
 
-export const finalizerOffers = (facts: Facts): readonly RepairSuggestion[] =>
-	findBlockingFinalizers(facts).map(({address, open: finalizerName, deletion}) =>
+export const finalizerOffers = (
+	facts: Facts,
+	resources = findTerminatingResources(facts),
+): readonly RepairSuggestion[] =>
+	findBlockingFinalizers(resources).map(({address, open: finalizerName, deletion}) =>
 		createRepairSuggestion(facts, {
 			fix: 'finalizer',
 			title: `Remove ${finalizerName} from ${address}`,
