@@ -1,16 +1,11 @@
 import {getApiGroup, getLiveObjectName} from '../kubernetes/resource-name.ts';
-import {toSchemaPath} from '../shared/field-path.ts';
+import {formatFieldPath, lookupField, toSchemaPath} from '../shared/field-path.ts';
 import {asList, asMapping, isMapping, type JsonValue} from '../shared/json.ts';
 import {getListType} from './merge-keys.ts';
 
 type IndexPath = ReadonlyArray<string | number>;
 
-export type KeylessEntry = {
-	readonly list: IndexPath;
-	readonly index: number;
-	readonly key: string;
-	readonly value: JsonValue;
-};
+type KeylessEntry = {readonly list: IndexPath; readonly index: number; readonly key: string; readonly value: JsonValue};
 
 /**
  * Finds the list entries that lack their merge key, which a strategic merge patch cannot compare. The API server
@@ -36,4 +31,24 @@ export function findKeylessEntries(resource: JsonValue): readonly KeylessEntry[]
 	}
 
 	return visit(resource, []);
+}
+
+/**
+ * Says why Helm cannot compute a client-side patch, or returns null. It compares a list only if the new manifest sets it
+ * (verified on Helm 3.22.0 and 4.3.1).
+ */
+export function validateMergeKeys(desired: JsonValue, live: JsonValue, stored: JsonValue): string | null {
+	const findCompared = (resource: JsonValue): KeylessEntry | undefined =>
+		findKeylessEntries(resource).find(({list}) => asList(lookupField(desired, list)?.value).length > 0);
+	const inManifest = findCompared(stored);
+	const entry = inManifest ?? findCompared(live);
+	if (entry === undefined) {
+		return null;
+	}
+
+	const remedy =
+		inManifest === undefined
+			? 'in the live resource. Remove that entry first.'
+			: 'in the stored manifest. Upgrade once without that list.';
+	return `Helm cannot create a patch: ${formatFieldPath(entry.list)} has an entry without ${entry.key} ${remedy}`;
 }

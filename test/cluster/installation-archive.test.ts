@@ -1,5 +1,5 @@
 /** The archive for this platform, on a machine that has no Node.js. */
-import {mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync} from 'node:fs';
+import {mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -17,6 +17,7 @@ import {chart, majors} from './harness/trial.ts';
 const root = mkdtempSync(path.join(tmpdir(), 'helm-triage-archive-'));
 const platform = `${process.platform}-${process.arch}`;
 const extracted = path.join(root, 'helm-triage');
+const archive = path.join(root, `helm-triage-${version}-${platform}.tar.gz`);
 const bin = path.join(root, 'bin');
 const command = path.join(bin, 'helm-triage');
 
@@ -29,12 +30,8 @@ beforeAll(async () => {
 	symlinkSync(path.resolve('node_modules'), path.join(project, 'node_modules'));
 	await runAsUser('npm', ['run', 'archives', platform], {cwd: project});
 	await execa('sha256sum', ['--check', 'SHA256SUMS'], {cwd: path.join(project, 'archives')});
-	await execa('tar', [
-		'-xzf',
-		path.join(project, 'archives', `helm-triage-${version}-${platform}.tar.gz`),
-		'-C',
-		root,
-	]);
+	renameSync(path.join(project, 'archives', path.basename(archive)), archive);
+	await execa('tar', ['-xzf', archive, '-C', root]);
 	rmSync(project, {recursive: true});
 
 	mkdirSync(bin);
@@ -98,7 +95,9 @@ describe('the archive', () => {
 			await trial.helm(major, ['upgrade', 'web', chart('web'), '--set=mode=green']);
 			const environment = {HOME: trial.home, KUBECONFIG: trial.kubeconfig, HELM_NAMESPACE: trial.namespace};
 			const helm = async (...argv: string[]) => runWithoutNode(trial.program(major), argv, environment);
-			await helm('plugin', 'install', extracted);
+			await helm('plugin', 'install', ...(major === 4 ? [archive, '--verify=false'] : [extracted]));
+			// A second copy under another name would disable all plugins.
+			await expect(helm('plugin', 'install', extracted)).rejects.toThrow('plugin already exists');
 			const rollback = ['triage', 'rollback', 'web', '1', '--watch-for=0'];
 			const {stdout} = await helm(...rollback, '--dry-run', '--output=json');
 			const {plan} = JSON.parse(stdout) as {plan: {digest: string}};

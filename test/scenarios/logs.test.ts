@@ -158,7 +158,7 @@ describe('errors that leave no release record', () => {
 		async name => {
 			const {findings, recommended} = await triageWithLog(name, readLog(name));
 			expect(findings[0]?.title).toEqual(wording('ConfigMap'));
-expect(recommended?.id).toBe('upgrade');
+			expect(recommended?.id).toBe('upgrade');
 		},
 	);
 

@@ -1,4 +1,5 @@
 import {buildDesiredObject} from '../../drift/desired.ts';
+import {validateMergeKeys} from '../../drift/keyless-entries.ts';
 import {findFieldOwner, helmManager} from '../../drift/managed-fields/managers.ts';
 import {readManagedFields, type ManagedFieldsEntry} from '../../drift/managed-fields/parse.ts';
 import {
@@ -188,6 +189,11 @@ function predictFieldChanges(object: FieldPredictionInput, differences: readonly
 	const found = predictRejection(object, context);
 	const predictField = createFieldPredictor(object, context, found);
 	const fields = differences.flatMap(change => predictField(change) ?? []);
+
+	const patchError = method === 'csa' && typed ? validateMergeKeys(write.desired, live, write.previous) : null;
+	if (patchError !== null) {
+		return {fields, refusal: {code: 'refused', message: patchError}};
+	}
 
 	const failedField = fields.find(({outcome}) => outcome === 'fails');
 	const resourceRejection =

@@ -27,7 +27,7 @@ export function findRejectingNamespace(history: History, log: LogFacts | null): 
 
 /** Lists the kinds that the namespace's conditions name. If that is forbidden, the conditions remain as evidence. */
 export async function readRemainingResources(
-	cluster: Cluster,
+	cluster: Pick<Cluster, 'discover' | 'list'>,
 	namespace: NamespaceState,
 	signal: AbortSignal,
 ): Promise<readonly TerminatingResource[]> {

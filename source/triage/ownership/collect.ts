@@ -207,7 +207,7 @@ const checkOtherReleaseManifests = async (
 			}
 
 			const addresses = (await reads.get(key)) ?? 'unknown';
-			// An error names a resource without its API group.
+			// An error may name a resource without its API group.
 			const address = formatResourceAddress(object);
 			const lists = typeof addresses === 'string' ? addresses : addresses.has(address) ? 'yes' : 'no';
 			return {...object, owner: {...owner, lists}};

@@ -405,7 +405,7 @@ export const additionalLiveCases: Readonly<Record<string, Case>> = {
 					severity: 'warning',
 					confidence: 'certain',
 					recommended: null,
-					title: 'Namespace shop is being deleted, along with the release.',
+					title: 'Namespace shop is being deleted with the release, and waits for finalizer example.test/guard.',
 				},
 			],
 			[

@@ -60,12 +60,12 @@ export const detectTerminatingNamespace: Detector = facts => {
 	const [blocker] = holders.flatMap(holder =>
 		holder.deletion.finalizers
 			.filter(name => isThirdPartyFinalizer(name))
-			.map(name => `finalizer ${name} on ${formatResource(holder)}`),
+			.map(name =>
+				holder.kind === 'Namespace' ? `finalizer ${name}` : `finalizer ${name} on ${formatResource(holder)}`,
+			),
 	);
 	const subject =
-		own !== null && facts.history.revisions.length > 0
-			? 'is being deleted, along with the release'
-			: 'is being deleted';
+		own !== null && facts.history.revisions.length > 0 ? 'is being deleted with the release' : 'is being deleted';
 	return reportState(facts, {
 		rule: 'cluster-blocks',
 		...(failure !== null && {...linkFailure(failure), code: 'namespace-terminating', resource, isRejection: true}),

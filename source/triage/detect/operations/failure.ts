@@ -306,6 +306,9 @@ export function createFailureCause(facts: Facts, failure: OperationFailure, inpu
 		severity: 'warning',
 		confidence,
 		...linkFailure(failure),
+		// That state would offer the rollback.
+		...(revision !== null &&
+			details.isRollbackIneffective === true && {symptoms: [...failedStates, 'wrong-rollback-target']}),
 		summary: `${formatFailedOperation(failure)} failed: ${problem}`,
 		meaning,
 		evidence: [

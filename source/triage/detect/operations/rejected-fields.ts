@@ -9,7 +9,7 @@ import {isSameResource, listLiveResources} from '../../facts/workloads.ts';
 import {offerKeepEdit} from '../../edits/keep-edits.ts';
 import {buildRollbackOption} from '../../options/options.ts';
 import {describeRewrites} from '../../edits/revert-edits.ts';
-import {describeKeylessEntries} from './merge-keys.ts';
+import {describeLeftover} from './live-leftovers.ts';
 import {offerRecreation} from './recreate.ts';
 import {canUpgradeFromRecord, offerUpgrade, offerValueRestore} from '../../options/upgrade-options.ts';
 import type {Facts, Option} from '../../types.ts';
@@ -116,10 +116,9 @@ export const detectImmutableField = detectRejection('immutable-field', (facts, f
 });
 
 export const detectObjectInvalid = detectRejection('object-invalid', (facts, failure, search) => {
-	const lacksKey = describeKnownError(facts, failure.parsed)?.code === 'merge-key-missing';
-	const keyless = lacksKey ? describeKeylessEntries(facts) : null;
-	if (keyless !== null) {
-		return createFailureCause(facts, failure, keyless);
+	const leftover = describeLeftover(facts, failure);
+	if (leftover !== null) {
+		return createFailureCause(facts, failure, leftover);
 	}
 
 	const object = formatResourceForTitle(failure.parsed.object, 'a resource');

@@ -39,7 +39,7 @@ const buildAdoptConflictOption = (facts: Facts, object: string, address: Resourc
 		effect:
 			"Adds only Helm's ownership label and two annotations. " +
 			'The plan shows the current owner and blocks resources created by a controller. ' +
-			'Afterward, upgrades overwrite the resource and an uninstall deletes it.',
+			'Afterward, upgrades overwrite the resource and an uninstall deletes it, unless the chart keeps it.',
 		needs: address === null ? 'the name of the resource, which the error does not include' : null,
 	});
 
