@@ -5,7 +5,7 @@ import {build} from 'esbuild';
 import {bundleOptions} from './bundle-options.ts';
 import {collectLicenses, createBillOfMaterials, listBundledPackages} from './bundled-packages.ts';
 import {requireEveryHook} from './patches.ts';
-import {linkQuickBundle, quickBundleOptions} from './quick-bundle.ts';
+import {linkQuickBundle, quickBundles} from './quick-bundle.ts';
 
 await rm('distribution', {recursive: true, force: true});
 
@@ -17,8 +17,9 @@ const {metafile} = await build({
 	plugins: [linkQuickBundle, ...bundleOptions.plugins].map(plugin => requireEveryHook(plugin)),
 	metafile: true,
 });
-const quick = await build(quickBundleOptions);
-Object.assign(metafile.outputs, quick.metafile.outputs);
+for (const quick of await Promise.all(quickBundles.map(async options => build(options)))) {
+	Object.assign(metafile.outputs, quick.metafile.outputs);
+}
 
 const packages = listBundledPackages(metafile);
 await writeFile('distribution/licences.txt', await collectLicenses(packages));

@@ -3,6 +3,15 @@
 import module from 'node:module';
 import process from 'node:process';
 
+async function importMain(command: string) {
+	if (command === 'triage' || command === 'status') {
+		return import('./cli/triage-main.ts');
+	}
+
+	const {quickCommandFiles} = await import('./cli/quick-commands.ts');
+	return Object.hasOwn(quickCommandFiles, command) ? import('./cli/quick-main.ts') : import('./cli/main.ts');
+}
+
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 
 if (major < 20 || (major === 20 && minor < 18)) {
@@ -27,8 +36,6 @@ if (major < 20 || (major === 20 && minor < 18)) {
 		process.setSourceMapsEnabled(true);
 	}
 
-	const {quickCommandFiles} = await import('./cli/quick-commands.ts');
-	const isQuick = Object.hasOwn(quickCommandFiles, process.argv[2] ?? '');
-	const {main} = await (isQuick ? import('./cli/quick-main.ts') : import('./cli/main.ts'));
+	const {main} = await importMain(process.argv[2] ?? '');
 	process.exitCode = await main(process.argv.slice(2));
 }

@@ -1,3 +1,4 @@
+import process from 'node:process';
 import {loadStandaloneConfig} from '../startup/config.ts';
 import {createLocalSession} from '../startup/local.ts';
 import {createSession} from '../startup/session.ts';
@@ -26,6 +27,10 @@ const backends: SessionFactories = {
 const createSessionWithSmallHeap: typeof createSession = async options => {
 	const [session, {setFlagsFromString}] = await Promise.all([createSession(options), import('node:v8')]);
 	setFlagsFromString('--semi-space-growth-factor=1');
+	// Code that is cached at exit would be rejected by the next run, which starts with the default.
+	process.prependOnceListener('exit', () => {
+		setFlagsFromString('--semi-space-growth-factor=2');
+	});
 	return session;
 };
 

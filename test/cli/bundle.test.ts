@@ -1,5 +1,5 @@
 /** Builds the published bundle and runs it as a separate process. */
-import {readFileSync, writeFileSync} from 'node:fs';
+import {globSync, readFileSync, statSync, writeFileSync} from 'node:fs';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
 import {describe, expect, inject, it} from 'vitest';
@@ -36,7 +36,10 @@ const listLoadedSources = async (
 		registerHooks({load(url, context, next) { console.error(url); return next(url, context); }});`,
 	);
 	const {code, stderr} = await run(argv, {
-		environment: {NODE_OPTIONS: `--import=${pathToFileURL(hook).href} ${nodeOptions}`},
+		environment: {
+			NODE_OPTIONS: `--import=${pathToFileURL(hook).href} ${nodeOptions}`,
+			NODE_DISABLE_COMPILE_CACHE: '1',
+		},
 	});
 	expect(code, stderr).toBe(exitCode);
 	const inputs = Object.entries(graph.outputs)
@@ -62,7 +65,8 @@ describe('lazy loading', () => {
 	it.each([
 		[['history', 'missing'], /source\/(?:actions\/rollback|tui|triage\/rules)\//v],
 		[['-n', 'shop', 'get', 'notes', 'missing'], /source\/(?:actions\/rollback|tui|triage\/rules)\//v],
-		[['triage', 'missing'], /source\/(?:actions\/rollback|tui)\//v],
+		[['triage', 'missing'], /source\/tui\//v],
+		[['-n', 'shop', 'triage', 'missing'], /source\/(?:actions\/rollback|tui)\//v],
 	])('loads only what %j needs', async (argv, unneeded) => {
 		const inputs = await listLoadedSources([...argv, '--from=fixtures/scenarios/argo-helm4'], 4);
 		expect(inputs.filter(name => unneeded.test(name))).toEqual([]);
@@ -79,6 +83,21 @@ describe('lazy loading', () => {
 			),
 		).toEqual([]);
 	});
+});
+
+it('reuses the code cache of triage, and replaces a damaged one', {timeout: 60_000}, async () => {
+	const environment = {XDG_CACHE_HOME: path.join(bundle.folder, 'code-cache')};
+	const triage = async () => run(['triage', 'shop', '--from=fixtures/real/missing-driver'], {environment});
+	const first = await triage();
+	expect(first).toMatchObject({code: 3, stderr: ''});
+	const [cache = ''] = globSync(`${environment.XDG_CACHE_HOME}/*/triage-main-*`);
+	const {ino} = statSync(cache);
+	expect(await triage()).toEqual(first);
+	expect(statSync(cache).ino).toBe(ino);
+
+	writeFileSync(cache, readFileSync(cache).fill(255, 1000));
+	expect(await triage()).toEqual(first);
+	expect(statSync(cache).ino).not.toBe(ino);
 });
 
 describe('explain', () => {
