@@ -206,15 +206,39 @@ export function rejectsEveryRequest(log: readonly LogEntry[]): boolean {
 	);
 }
 
+/** An expired session, a deleted item, a rate limit or an impatient client explains these for a single path. */
+const ordinaryRejections: ReadonlySet<number> = new Set([401, 403, 404, 409, 410, 429, 499]);
+
+/** Lists the latest requests for a path that used to succeed, if the server has rejected them all, as with 413. */
+export function listNewlyRejected(log: readonly LogEntry[]): readonly LogEntry[] {
+	const byPath = Map.groupBy(
+		log.filter(entry => entry.request !== null && !isRoutine(entry)),
+		({request}) => request!.path.split('?')[0],
+	);
+	for (const requests of byPath.values()) {
+		const accepted = requests.findLastIndex(({request}) => request!.status < 400);
+		const rejected = requests
+			.slice(accepted + 1)
+			.filter(({request}) => request!.status < 500 && !ordinaryRejections.has(request!.status));
+		if (accepted !== -1 && rejected.length >= minRejectedRequests) {
+			return rejected;
+		}
+	}
+
+	return [];
+}
+
 /** Returns null if the container logged no error in the last 15 minutes. */
 export function findErrorTrend(log: readonly LogEntry[], window: LogWindow): ErrorTrend | null {
 	const relevant = log.filter(entry => !isRoutine(entry));
 	const entries = relevant.filter(({time}) => time === null || time >= (window.now ?? 0) - windowMs);
 	const requests = entries.filter(({request}) => request !== null);
-	const isRejecting = window.expectsRejections !== true && rejectsEveryRequest(requests);
-	const failedRequests = isRejecting
-		? requests.slice(requests.findLastIndex(({request}) => request!.status < 400) + 1)
-		: requests.filter(request => isError(request));
+	const rejected =
+		window.expectsRejections !== true && rejectsEveryRequest(requests)
+			? requests.slice(requests.findLastIndex(({request}) => request!.status < 400) + 1)
+			: listNewlyRejected(requests);
+	const isRejecting = rejected.length > 0;
+	const failedRequests = isRejecting ? rejected : requests.filter(request => isError(request));
 	const logged = entries.filter(entry => entry.request === null && isApplicationError(entry));
 	const unexpected = logged.filter(entry => !isTolerated(entry) && !expectedErrorPattern.test(entry.message));
 	const {essential = [], optional = []} = Object.groupBy(dropResolved(entries, unexpected), entry =>

@@ -1,13 +1,14 @@
 /** Ranks the manual edits of the fields that can cause a failure. */
-import type {Cause} from '../causes/types.ts';
+import {formatFieldPath, type FieldPath} from '../../shared/field-path.ts';
+import type {Cause, Suspect} from '../causes/types.ts';
 import {isRestart} from '../evidence/edits.ts';
 import {touches, type ScopedSuspect} from '../evidence/field-changes.ts';
 import {getTimeline} from '../evidence/timeline.ts';
 import {isSameResource} from '../facts/workloads.ts';
 import type {EditEntry, ManualEdit} from '../timeline-entry.ts';
-import type {Facts} from '../types.ts';
+import type {Facts, Change} from '../types.ts';
 import {findLead, getError, noBlame, weighEvidence, type Candidate} from './candidate.ts';
-import {describeEditedField, listEntryFields} from './entries.ts';
+import {describeEditedField, listEntryFields, describeEntry} from './entries.ts';
 import {rankChanges} from './rank.ts';
 
 export function blameEdits(facts: Facts, cause: Cause, suspects: readonly ScopedSuspect[]): Candidate | null {
@@ -51,4 +52,21 @@ export function blameEdits(facts: Facts, cause: Cause, suspects: readonly Scoped
 	});
 	const edits = [...new Set(ranked.map(({origin}) => origin.edit))];
 	return {blame: {...noBlame, changes, edits, isByElimination: weight <= 0}, weight, time: best.origin.entry.time};
+}
+
+/** Helm merges a variable or volume with the live one of that name, so a field that was added by hand can make it invalid. */
+export function listMergedEdits(facts: Facts, rejected: Suspect): readonly Change[] {
+	const getEntry = (path: FieldPath): string | undefined =>
+		/^.*\.(?:env|volumes)\[[^\]]+\]/u.exec(formatFieldPath(path))?.[0];
+	const isMerged = ({resource, path, change}: ManualEdit): boolean =>
+		change === 'added' &&
+		isSameResource(resource, rejected.resource) &&
+		getEntry(path) !== undefined &&
+		resource.changes.some(
+			other => getEntry(other.path) === getEntry(path) && touches(rejected, other.path, resource.live),
+		);
+	return getTimeline(facts)
+		.filter(entry => entry.source === 'edit')
+		.flatMap(entry => describeEntry(facts, {...entry, edits: entry.edits.filter(edit => isMerged(edit))}).changes)
+		.map(change => ({...change, confidence: 'likely', reason: 'Helm merges it with the rejected field'}));
 }

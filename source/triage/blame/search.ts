@@ -17,7 +17,7 @@ import {describeRevisionChanges} from './describe.ts';
 import {authenticationErrorPattern, dataVersionErrorPattern} from '../facts/failure-kinds.ts';
 import {listFieldChanges, type SuspectChange, type ScopedSuspect} from '../evidence/field-changes.ts';
 import {chooseCandidate, getError, noBlame, weighEvidence, type Candidate} from './candidate.ts';
-import {blameEdits} from './edits.ts';
+import {blameEdits, listMergedEdits} from './edits.ts';
 import {describeEntry} from './entries.ts';
 import {blameServer, listServerCandidates} from './servers.ts';
 import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
@@ -152,11 +152,8 @@ function blameRejection(facts: Facts, suspect: Suspect): Blame {
 
 	const fields = listFieldChanges(facts.redactor, [suspect], baseline.release, revisions[0]!.release);
 	const ranked = rankChanges(fields, {text: '', isApplication: false});
-	return {
-		...noBlame,
-		...describeRevisionChanges(facts, ranked, baseline, revisions.slice(0, index)),
-		baselines: [baseline],
-	};
+	const {changes, values} = describeRevisionChanges(facts, ranked, baseline, revisions.slice(0, index));
+	return {...noBlame, changes: [...listMergedEdits(facts, suspect), ...changes], values, baselines: [baseline]};
 }
 
 function findLatestChanges(facts: Facts, cause: Cause): Blame {

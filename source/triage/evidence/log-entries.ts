@@ -4,6 +4,7 @@ import {
 	isApplicationError,
 	rejectsEveryRequest,
 	isRoutine,
+	listNewlyRejected,
 	type ErrorTrend,
 } from '../../health/logs/trends.ts';
 import type {ContainerLog} from '../../health/types.ts';
@@ -29,7 +30,9 @@ const logsWithErrors = new WeakMap<ContainerLog, boolean>();
 /** Redaction costs more than parsing, and most samples have nothing to quote. */
 function hasErrors(log: ContainerLog): boolean {
 	const check = (entries: readonly LogEntry[]): boolean =>
-		entries.some(entry => isApplicationError(entry)) || rejectsEveryRequest(entries);
+		entries.some(entry => isApplicationError(entry)) ||
+		rejectsEveryRequest(entries) ||
+		listNewlyRejected(entries).length > 0;
 	const result = logsWithErrors.get(log) ?? check(parseLogEntries(log.lines));
 	logsWithErrors.set(log, result);
 	return result;

@@ -24,3 +24,6 @@ export function wasStillStarting(
 		!log.some(entry => isError(entry) || entry.request !== null || listeningPattern.test(entry.message))
 	);
 }
+
+/** A probe whose own command is too slow fails however long the container has run. */
+export const isCommandTimeout = (error: string): boolean => /command.*timed out/u.test(error);

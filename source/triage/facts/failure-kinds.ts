@@ -57,7 +57,10 @@ export const failureKinds: readonly FailureKind[] = [
 		error: /permission denied(?! for)|\bEACCES|\bEPERM|not permitted|not writ[ae]+ble|AccessDeniedException|ownership|must be owned|\bas root\b/iu,
 		settings: [
 			identity,
-			anyOf(/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers/u, location),
+			anyOf(
+				/fsGroup|capabilities|defaultMode|privileged|chown|chmod|initContainers(?!\.securityContext)/u,
+				location,
+			),
 			/securityContext/u,
 		],
 	},

@@ -69,6 +69,11 @@ export function explainSymptom(facts: Facts, diagnosis: Diagnosis): Explanation 
 		return explainByChange(facts, diagnosis);
 	}
 
+	// The error of the API server names the rejected field, but not a manual edit beside it.
+	if (root.isRejection && change?.revision === null) {
+		return explainByChange(facts, diagnosis);
+	}
+
 	if (root.isReleaseState || root.setting !== undefined || severity === 'info') {
 		return null;
 	}

@@ -122,3 +122,18 @@ it.each([
 		expect([evidence.failing.length, findings.length]).toEqual([count, count]);
 	},
 );
+
+it.each([
+	[200, 413, ['degraded']],
+	[413, 413, []],
+	[200, 404, []],
+])('gives one path that went from HTTP %i to %i the impacts %j', async (before, after, impacts) => {
+	const upload = (status: number): string => request(status).replace('/items', '/upload');
+	const lines = [
+		...repeat(request(200), 9800),
+		...repeat(upload(before), 9801, 9896),
+		...repeat(upload(after), 9901),
+	];
+	const {findings} = await observe({live: serve(workload()), logs: {'web-0': lines.toSorted()}});
+	expect(findings.filter(({row}) => row === 'log-errors').map(({impact}) => impact.level)).toEqual(impacts);
+});

@@ -48,10 +48,7 @@ const checkUnavailableWebhooks = (facts: Facts): readonly Cause[] => {
 			),
 		],
 		recommended: 'wait',
-		avoid: [
-			'Do not upgrade or roll back until the webhook is available.',
-			'Do not delete the webhook configurations of security tools.',
-		],
+		avoid: ['Do not upgrade or roll back until the webhook is available.'],
 	});
 };
 
@@ -103,8 +100,6 @@ const checkRejectedPods = (facts: Facts): readonly Cause[] => {
 				: buildWaitOption(first.remedy, 'The controller creates the pods as soon as they are admitted.'),
 		],
 		recommended: isFailed ? 'upgrade' : 'wait',
-		rollbackWarning: 'Do not roll back to work around this: new pods face the same admission check.',
-		avoid: ['Do not delete quotas, webhook configurations or policies that you do not own.'],
 	});
 };
 
@@ -122,7 +117,6 @@ const checkExhaustedQuotas = (facts: Facts): readonly Cause[] => {
 		summary: `ResourceQuota ${first.quota} is exhausted for ${first.resource}`,
 		meaning: 'Running workloads are not affected. An upgrade or rollback that needs more will be rejected.',
 		evidence: exhausted.map(quota => buildQuotaEvidence(quota)),
-		avoid: ['Do not roll back to work around a quota: the same quota applies.'],
 	});
 };
 
@@ -148,10 +142,7 @@ const detectClusterBlocks = detectRejection('cluster-blocks', (facts, failure) =
 		notChecked: 'whether the cluster still rejects the request',
 		liveEvidence: buildClusterBlockerEvidence(facts),
 		isRollbackIneffective: true,
-		avoid: [
-			'Do not roll back to work around this: a rollback faces the same check.',
-			'Do not delete the webhook configurations or policies of security tools.',
-		],
+		avoid: ['Do not roll back to work around this: a rollback faces the same check.'],
 		...(code === 'namespace-terminating' && describeFinishedDeletion(facts)),
 	});
 	return {...cause, code};

@@ -251,7 +251,6 @@ function detectLostConnection(
 			),
 		],
 		fixes: [buildRestartFix(facts, [resource], 'The new pods open new connections.')],
-		avoid: ['Do not expect a rollback to help unless it restarts the client.'],
 	});
 }
 

@@ -151,11 +151,6 @@ function reportNoListener(route: ReleaseResource, {to: parent, targets: [gateway
 			),
 		],
 		suspects: [suspect(route, /^spec\.parentRefs/u), suspect(parent, /^spec\.listeners/u)],
-		fixes: [
-			buildChartFix(
-				`Match the parentRefs of ${formatResource(route)} to the listeners and allowedRoutes of the Gateway`,
-			),
-		],
 		explains: [route],
 	});
 }

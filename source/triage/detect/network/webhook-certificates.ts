@@ -1,10 +1,8 @@
 /** A webhook whose CA was replaced, while its server still presents the certificate that it read at startup. */
-import {listConfigUses} from '../../../graph/config.ts';
-import {getContainerStartTime} from '../../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
-import type {ApiObject} from '../../../shared/json.ts';
 import {createCause, formatResource, buildChartFix} from '../../causes/cause.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
+import {listUnreadWrites} from '../../evidence/settings/unread-writes.ts';
 import {getLiveGraph} from '../../resources/graphs.ts';
 import {getLastWriteTime, listReleaseResources, findWorkload, type ReleaseResource} from '../../resources/lookup.ts';
 import type {Facts, Workload} from '../../types.ts';
@@ -16,27 +14,15 @@ const rejectedCertificatePattern =
 	/bad certificate|unknown (?:certificate authority|authority|ca)\b|certificate unknown/iu;
 
 function detectOldCertificate(facts: Facts, webhook: ReleaseResource, workload: Workload): Cause | null {
-	const graph = getLiveGraph(facts);
-	const isOlder = (secret: ApiObject): boolean => {
-		const written = getLastWriteTime({live: secret});
-		return (workload.pods ?? []).some(pod =>
-			listConfigUses(pod, getLiveObjectName(secret)).some(
-				({container}) => (getContainerStartTime(pod, container) ?? Infinity) < written,
-			),
-		);
-	};
-
-	const secret = graph
-		.edgesFrom(workload.live, 'config')
-		.flatMap(({targets}) => targets)
-		.find(target => target['kind'] === 'Secret' && isOlder(target));
+	const resource = listUnreadWrites(facts).find(
+		write => write.workload === workload && write.config.kind === 'Secret',
+	)?.config;
 	// Many servers reload their certificate, so only a failed handshake shows that this one does not.
-	const match = secret && findLogEntry(facts, workload, text => rejectedCertificatePattern.test(text));
-	if (secret === undefined || match === undefined || (match.entry.time ?? Infinity) < getLastWriteTime(webhook)) {
+	const match = resource && findLogEntry(facts, workload, text => rejectedCertificatePattern.test(text));
+	if (resource === undefined || match === undefined || (match.entry.time ?? Infinity) < getLastWriteTime(webhook)) {
 		return null;
 	}
 
-	const resource = getLiveObjectName(secret);
 	return createCause({
 		code: 'webhook-certificate-stale',
 		rule: 'stale-config',

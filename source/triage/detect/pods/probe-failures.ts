@@ -5,7 +5,7 @@ import {objectAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {isApiObject, type ApiObject, type Mapping} from '../../../shared/json.ts';
 import {formatShortDuration} from '../../../shared/time.ts';
-import {listeningPattern, wasStillStarting} from '../../evidence/slow-start.ts';
+import {listeningPattern, wasStillStarting, isCommandTimeout} from '../../evidence/slow-start.ts';
 import type {ValueEdit} from '../../options/value-edits.ts';
 import {capture} from './placement-failures.ts';
 import type {PodFailure, SettingFix} from '../../causes/types.ts';
@@ -88,6 +88,7 @@ function suggestFix(
 		(lastRun?.durationMs ?? Infinity) <= getProbeTiming(spec, type).maxBudget + terminationGraceMs + killDelayMs;
 	const isSlow =
 		hasNeverPassed &&
+		!isCommandTimeout(error) &&
 		!/statuscode: 4|malformed|HTTPS client/u.test(error) &&
 		wasStillStarting(container, type, log);
 	return port ?? (isSlow ? suggestStartupTime(container, type) : undefined);
@@ -103,7 +104,9 @@ export function describeProbeFailure(
 		/(statuscode: \d+|connection refused|failed to connect|malformed HTTP response|deadline exceeded|timed out)/u,
 		detail,
 	);
-	const outcome = result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')})`;
+	const isTimeout = result === 'timed out' || result === 'deadline exceeded';
+	const limit = isTimeout ? `, timeoutSeconds ${textAt(container.spec, `${type}Probe.timeoutSeconds`) ?? 1}` : '';
+	const outcome = result === null ? '' : ` (${result.replace('statuscode:', 'HTTP')}${limit})`;
 	return {
 		code,
 		reason,

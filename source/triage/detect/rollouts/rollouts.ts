@@ -28,7 +28,6 @@ import {
 } from '../../resources/lookup.ts';
 import type {Evidence, Facts, Option, Workload} from '../../types.ts';
 import {
-	buildChartFix,
 	buildFix,
 	buildPatchFix,
 	createCause,
@@ -230,13 +229,10 @@ function detectPausedRollout(facts: Facts, rollout: Rollout): Cause | null {
 			level: getCount(rollout, 'readyReplicas') === 0 ? 'outage' : 'blocked',
 			summary: 'Upgrades and rollbacks do not reach its pods until it is resumed.',
 		},
-		evidence: [
-			observe(rollout, 'spec.paused is true'),
-			...describeOutdatedPods(
-				rollout,
-				pods.filter(pod => listImageDifferences(rollout, pod).length > 0),
-			),
-		],
+		evidence: describeOutdatedPods(
+			rollout,
+			pods.filter(pod => listImageDifferences(rollout, pod).length > 0),
+		),
 		suspects: [suspect(rollout, /^spec\.paused/u)],
 		fixes: [
 			buildFix(
@@ -278,7 +274,6 @@ function detectNoEligibleNodes(facts: Facts, rollout: Rollout): Cause | null {
 					),
 				],
 				suspects: [suspect(rollout, /\.(?:nodeSelector|affinity|tolerations)/u)],
-				fixes: [buildChartFix(`Correct the ${formatNames(changed)} of ${formatResource(rollout)}`)],
 			});
 }
 

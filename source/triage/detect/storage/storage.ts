@@ -107,7 +107,6 @@ function diagnoseNamedVolume(facts: Facts, claim: Claim, name: string): Diagnosi
 					code,
 					problem: `is Pending: PersistentVolume ${name} ${joinWithAnd(reasons)}`,
 					detail: `spec.volumeName is ${name}`,
-					fixes: [buildChartFix('Make the claim and the volume agree')],
 				};
 	}
 

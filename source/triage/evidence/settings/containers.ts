@@ -3,14 +3,16 @@ import {getClaimsByVolume, listClaimNames} from '../../../graph/claims.ts';
 import {getProbeTiming} from '../../../health/probes.ts';
 import type {ProbeType} from '../../../health/types.ts';
 import {getAllContainers, getName, listAt, objectAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
+import {getStringList} from '../../../kubernetes/object-fields.ts';
+import {formatCount} from '../../../shared/format.ts';
 import {isSameResource} from '../../facts/workloads.ts';
-import type {ApiObject, JsonValue} from '../../../shared/json.ts';
+import {type ApiObject, type JsonValue} from '../../../shared/json.ts';
 import {formatShortDuration} from '../../../shared/time.ts';
 import {formatResource, toReference} from '../../causes/cause.ts';
 import {listPaths, mentionsPath} from '../../facts/failure-kinds.ts';
 import type {Facts, Setting} from '../../types.ts';
 import {getLogEntries} from '../log-entries.ts';
-import {wasStillStarting} from '../slow-start.ts';
+import {wasStillStarting, isCommandTimeout} from '../slow-start.ts';
 import type {Symptom} from '../symptoms.ts';
 import {getTimeline} from '../timeline.ts';
 
@@ -46,8 +48,39 @@ export function describeProbe(facts: Facts, {workload, pod}: Symptom): readonly 
 	];
 	// Otherwise the probe may have passed for a while, or may never pass however long it waits.
 	const log = workload.logs?.find(({purpose}) => purpose === 'failure');
-	const isDecisive = log !== undefined && wasStillStarting(container, type, getLogEntries(facts, log));
+	const isDecisive =
+		log !== undefined &&
+		!isCommandTimeout(pod!.problem!.detail ?? '') &&
+		wasStillStarting(container, type, getLogEntries(facts, log));
 	const summary = parts.filter(Boolean).join('; ');
+	return [{topic: 'probe', resource: toReference(workload), summary, isMismatch: false, isDecisive}];
+}
+
+/** A container that now exits by itself may fail on what an interrupted run left behind. */
+export function describeEarlierProbeFailures(_facts: Facts, {workload, pod}: Symptom): readonly Setting[] {
+	const container = pod?.containers.find(({name}) => name === pod.container);
+	if (container === undefined || pod?.problem?.code !== 'crash-loop') {
+		return [];
+	}
+
+	const {spec, events, lastRun} = container;
+	const count = events
+		.filter(({message}) => message.startsWith('Liveness probe failed'))
+		.reduce((sum, event) => sum + event.count, 0);
+	const {minBudget, maxBudget} = getProbeTiming(spec, 'liveness');
+	if (
+		count < Number(textAt(spec, 'livenessProbe.failureThreshold') ?? 3) ||
+		(lastRun?.durationMs ?? Infinity) >= minBudget
+	) {
+		return [];
+	}
+
+	const startup = 'startupProbe' in spec ? '' : ', with no startupProbe';
+	const summary = `Its livenessProbe, which stops it after about ${formatSeconds(maxBudget)}${startup}, failed ${formatCount(count, 'time')} earlier`;
+	// Short runs add up failures too, unless they end before the first check.
+	const isDecisive =
+		count > pod.restarts + 1 ||
+		lastRun!.durationMs! < 1000 * Number(textAt(spec, 'livenessProbe.initialDelaySeconds'));
 	return [{topic: 'probe', resource: toReference(workload), summary, isMismatch: false, isDecisive}];
 }
 
@@ -73,6 +106,19 @@ function describeMount({pod, spec}: FailingContainer, path: string): string {
 	return `${textAt(mount, 'mountPath')} is ${source}${mount['readOnly'] === true ? ', read-only' : ''}`;
 }
 
+/** Root is refused only for lack of a capability, and any other user for lack of a group. */
+function describeAccess({pod, spec}: FailingContainer, user: string | null): string {
+	const [dropped = [], added = []] = ['drop', 'add'].map(key =>
+		getStringList(objectAt(spec, 'securityContext.capabilities'), key),
+	);
+	if (user === '0' && dropped.length > 0) {
+		return `with capabilities ${dropped.join(', ')} dropped${added.length === 0 ? '' : ` and only ${added.join(', ')} added`}`;
+	}
+
+	const group = textAt(pod, 'spec.securityContext.fsGroup');
+	return group === null ? 'without fsGroup' : `with fsGroup ${group}`;
+}
+
 export function describeUser(_facts: Facts, symptom: Symptom): readonly Setting[] {
 	const message = symptom.messages.find(text => fileAccessPattern.test(text));
 	const container = findContainer(symptom);
@@ -82,14 +128,13 @@ export function describeUser(_facts: Facts, symptom: Symptom): readonly Setting[
 
 	const {pod, spec} = container;
 	const user = textAt(spec, 'securityContext.runAsUser') ?? textAt(pod, 'spec.securityContext.runAsUser');
-	const group = textAt(pod, 'spec.securityContext.fsGroup');
 	const paths = listPaths(message);
 	const mounted = paths.find(path =>
 		listAt(spec, 'volumeMounts').some(item => mentionsPath(path, textAt(item, 'mountPath') ?? '')),
 	);
 	const path = mounted ?? paths.at(-1);
 	const parts = [
-		`It runs as ${user === null ? "the image's user" : `user ${user}`}, ${group === null ? 'without fsGroup' : `with fsGroup ${group}`}`,
+		`It runs as ${user === null ? "the image's user" : `user ${user}`}, ${describeAccess(container, user)}`,
 		path !== undefined && describeMount(container, path),
 	];
 	return [

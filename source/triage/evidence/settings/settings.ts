@@ -8,17 +8,19 @@ import {listOutsideActors} from '../outside.ts';
 import {perFacts} from '../per-facts.ts';
 import {listSymptoms} from '../symptoms.ts';
 import {describeCalls, describeResolver, describeServiceLinks} from './connections.ts';
-import {describeProbe, describeReplacement, describeUser} from './containers.ts';
+import {describeProbe, describeReplacement, describeUser, describeEarlierProbeFailures} from './containers.ts';
 import {describeControllers} from './controllers.ts';
 import {describePodDifferences} from './pod-differences.ts';
-import {describeMissingReferences, describePermissions} from './references.ts';
+import {describeMissingReferences, describePermissions, describeRecreatedAccount} from './references.ts';
 import {describeUnreadWrites} from './unread-writes.ts';
 
 const symptomRules = [
 	describeMissingReferences,
 	describeProbe,
+	describeEarlierProbeFailures,
 	describeUser,
 	describePermissions,
+	describeRecreatedAccount,
 	describeResolver,
 	describeServiceLinks,
 	describePodDifferences,
