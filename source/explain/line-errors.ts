@@ -59,6 +59,7 @@ const summaryPattern =
 /** A run ends soon after its error. */
 const maxSearchedLines = 5000;
 
+const maxLineErrors = 200;
 const maxWrappedLines = 12;
 
 /** Unfolds the `message` of a condition that kubectl printed as YAML. */
@@ -92,7 +93,7 @@ const listErrorLines = (lines: readonly string[]): readonly LogLine[] => {
 
 /** A finding stands for every repetition of its error, and for all the lines over which that is wrapped. */
 function isPartOfFinding(
-	{text, line}: LogLine,
+	{text, line, cause}: LineError,
 	lines: readonly string[],
 	findings: readonly ExplainFinding[],
 ): boolean {
@@ -102,8 +103,11 @@ function isPartOfFinding(
 		return true;
 	}
 
-	const message = lines.slice(line - 1, line + maxWrappedLines).join('\n');
-	return findings.length > 0 && explainLog(message).some(finding => finding.line === 1);
+	// The words that identify an error may follow its first line.
+	const following = cause === null ? lines.slice(line, line + maxWrappedLines) : [];
+	const next = following.findIndex(other => other.includes('Error:'));
+	const message = [lines[line - 1], ...(next === -1 ? following : following.slice(0, next))].join('\n');
+	return findings.length > 0 && [text, message].some(candidate => explainLog(candidate).length > 0);
 }
 
 /** Retries of one error differ in their timestamps and ports. */
@@ -121,7 +125,7 @@ const isContinuation = (error: LineError, other: LineError): boolean =>
 export function explainRemainder(
 	log: string,
 	findings: readonly ExplainFinding[],
-): Pick<ExplainedLog, 'findings' | 'otherErrors'> {
+): Pick<ExplainedLog, 'findings' | 'otherErrors'> & {readonly isWhole?: false} {
 	const text = log.trim();
 	const isShort = findings.length === 0 && text.length <= maxShortErrorLength && !text.includes('\n');
 	const assumed = isShort ? explainShortError(text) : [];
@@ -134,13 +138,14 @@ export function explainRemainder(
 	const errors = (isShort && errorLines.length === 0 ? [{text, line: 1}] : errorLines)
 		.map(line => ({...line, cause: findChartError((isShort ? 'Error: ' : '') + keepEnds(line.text))}))
 		.filter(error => error.cause !== null || helmFailurePattern.test(error.text));
-	const distinct = uniqueBy(
-		errors.filter(error => !errors.some(other => isContinuation(error, other))),
-		getErrorKey,
-	);
-	const otherErrors = distinct.filter(error => !isPartOfFinding(error, lines, findings));
+	const distinct = uniqueBy(errors, getErrorKey);
+	const otherErrors = distinct
+		.slice(0, maxLineErrors)
+		.filter(
+			error => !errors.some(other => isContinuation(error, other)) && !isPartOfFinding(error, lines, findings),
+		);
 	if (findings.length + otherErrors.length > 0) {
-		return {findings, otherErrors};
+		return {findings, otherErrors, ...(distinct.length > maxLineErrors && {isWhole: false})};
 	}
 
 	return {findings, otherErrors: errorLines.slice(0, 1).map(line => ({...line, cause: null}))};

@@ -143,3 +143,9 @@ it.each([
 	const [finding] = explainLog(`CustomResourceDefinition "a.example.test" is invalid: ${reason}`);
 	expect([findErrorCause(finding!)?.code, getCauseConfidence(finding!)]).toEqual([code, confidence]);
 });
+
+it('does not take the first line of a wrapped error for another one', () => {
+	const log =
+		'Error: UPGRADE FAILED: template: web/templates/app.yaml:12:20: executing\n"web/templates/app.yaml" at <.Values.image.tag>: nil pointer evaluating interface {}.tag';
+	expect(explain(log)).toMatchObject({findings: [{row: 'values-lost'}], otherErrors: []});
+});

@@ -85,7 +85,7 @@ const safeRecommendations: Readonly<Record<string, readonly Recommendation[]>> =
 	'object-dropped': [null],
 	'object-invalid': ['upgrade'],
 	'older-cut': ['set-aside'],
-	'owned-by-a-release': [null],
+	'owned-by-a-release': ['upgrade'],
 	'owned-by-another': ['adopt'],
 	'policy-denied': ['upgrade'],
 	'post-upgrade-hook-failed': ['upgrade'],

@@ -126,7 +126,7 @@ export const checkTerminatingOrphans = (facts: Facts): readonly Cause[] => {
 			`${name} has no release records, and ` +
 			`${formatCount(terminating.length, 'resource is', 'resources are')} stuck ` +
 			`terminating${finalizers.length === 0 ? '' : ` on ${finalizerNames}`}`,
-		meaning: 'The deletion cannot be canceled; ' + 'it finishes when the last finalizer is removed.',
+		meaning: 'The deletion cannot be canceled; it finishes when the last finalizer is removed.',
 		evidence: [
 			buildNoRecordEvidence(facts),
 			...buildTerminatingEvidence(terminating),
