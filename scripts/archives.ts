@@ -22,7 +22,10 @@ const runtimePackages: Readonly<Record<string, string>> = {
 
 const outputFolder = 'archives';
 
-/** Helm names an installed plugin after its folder. Two folders with one plugin name would disable all plugins. */
+/**
+ * Helm names an installed plugin after its folder, and two folders with one plugin name would disable all plugins.
+ * Helm 4 installs an archive only if this is its file name up to the version.
+ */
 const topFolder = 'helm-triage';
 
 /** `npm ci` installs only this machine's runtime, so each one is downloaded and verified against the lock file. */
