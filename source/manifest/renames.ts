@@ -14,6 +14,8 @@ type Candidate<T> = {
 	readonly fields: ReadonlySet<string>;
 	/** Null unless it is a workload. */
 	readonly pods: string | null;
+	/** The keys of a ConfigMap or Secret. */
+	readonly settings: readonly Setting[];
 };
 
 /** The share of fields that must be equal, depending on whether the names are alike. */
@@ -61,8 +63,38 @@ function toCandidate<T extends Resource>(resource: T): Candidate<T> {
 	const fields = walkFields(resource.document.value, '').map(field =>
 		field.endsWith(`=${name}`) ? field.slice(0, -name.length) : field,
 	);
-	return {resource, name, fields: new Set(fields), pods: identifyPods(resource.document)};
+	const settings = Object.entries(asMapping(asMapping(resource.document.value)['data'])).map(([key, value]) => ({
+		name: key,
+		value,
+	}));
+	return {resource, name, settings, fields: new Set(fields), pods: identifyPods(resource.document)};
 }
+
+/** A key of a ConfigMap or Secret, an environment variable or a Helm value. */
+export type Setting = {readonly name: string; readonly value: JsonValue};
+
+/** Switches, small numbers and empty values are equal by chance. */
+const isCommonValue = (value: JsonValue): boolean =>
+	/^"?(?:true|false|yes|no|on|off|null|\d{0,2}|\{\}|\[\])"?$/iu.test(JSON.stringify(value));
+
+function scoreRenamedSetting(before: Setting, after: Setting): number {
+	if (!isJsonEqual(before.value, after.value)) {
+		return 0;
+	}
+
+	const [oldWords, newWords] = [new Set(splitKeyIntoWords(before.name)), new Set(splitKeyIntoWords(after.name))];
+	const similarity = oldWords.intersection(newWords).size / oldWords.union(newWords).size;
+	// `APP_TLS_ENABLED` is not `APP_CACHE_ENABLED`: one name must contain the other, except for a prefix.
+	const keepsWords = (words: ReadonlySet<string>, other: ReadonlySet<string>): boolean =>
+		[...words].slice(words.size > 2 ? 1 : 0).every(word => other.has(word));
+	return !isCommonValue(before.value) || keepsWords(oldWords, newWords) || keepsWords(newWords, oldWords)
+		? similarity
+		: 0;
+}
+
+/** The new resource may have more keys, and the old ones may be renamed too. */
+const keepsAllSettings = (before: readonly Setting[], after: readonly Setting[]): boolean =>
+	before.length > 0 && before.every(setting => after.some(other => scoreRenamedSetting(setting, other) > 0));
 
 /** Returns 0 for different resources. A higher score is a better match. */
 function scoreRename<T>(before: Candidate<T>, after: Candidate<T>, comparesAll: boolean): number {
@@ -81,6 +113,10 @@ function scoreRename<T>(before: Candidate<T>, after: Candidate<T>, comparesAll: 
 	const similarity = size === 0 ? minSimilarity.relatedName : shared / size;
 	if (hasSameStem || (before.pods !== null && before.pods === after.pods)) {
 		return 2 + similarity;
+	}
+
+	if (isRelated && keepsAllSettings(before.settings, after.settings)) {
+		return 1 + similarity;
 	}
 
 	return similarity >= minSimilarity[isRelated ? 'relatedName' : 'otherName']
@@ -109,12 +145,16 @@ function pairByScore<T>(
 	return renames;
 }
 
+/** No other kind of workload takes over the claim templates of a StatefulSet. */
+const dropsClaims = ({document: before}: Resource, {document: after}: Resource): boolean =>
+	before.kind !== after.kind && listAt(before.value, 'spec.volumeClaimTemplates').length > 0;
+
 function pairOneKind<T extends Resource>(removed: readonly T[], added: readonly T[]): ReadonlyArray<Rename<T>> {
 	const comparesAll = removed.length * added.length <= maxComparisons;
 	return pairByScore(
 		removed.map(resource => toCandidate(resource)),
 		added.map(resource => toCandidate(resource)),
-		(before, after) => scoreRename(before, after, comparesAll),
+		(before, after) => (dropsClaims(before.resource, after.resource) ? 0 : scoreRename(before, after, comparesAll)),
 	).map(({before, after}) => ({before: before.resource, after: after.resource}));
 }
 
@@ -132,28 +172,6 @@ export function findRenames<T extends Resource>(removed: readonly T[], added: re
 	return [...groupByKind(removed)].flatMap(([kind, resources]) =>
 		addedByKind.has(kind) ? pairOneKind(resources, addedByKind.get(kind)!) : [],
 	);
-}
-
-/** A key of a ConfigMap or Secret, an environment variable or a Helm value. */
-export type Setting = {readonly name: string; readonly value: JsonValue};
-
-/** Switches, small numbers and empty values are equal by chance. */
-const isCommonValue = (value: JsonValue): boolean =>
-	/^"?(?:true|false|yes|no|on|off|null|\d{0,2}|\{\}|\[\])"?$/iu.test(JSON.stringify(value));
-
-function scoreRenamedSetting(before: Setting, after: Setting): number {
-	if (!isJsonEqual(before.value, after.value)) {
-		return 0;
-	}
-
-	const [oldWords, newWords] = [new Set(splitKeyIntoWords(before.name)), new Set(splitKeyIntoWords(after.name))];
-	const similarity = oldWords.intersection(newWords).size / oldWords.union(newWords).size;
-	// `APP_TLS_ENABLED` is not `APP_CACHE_ENABLED`: one name must contain the other, except for a prefix.
-	const keepsWords = (words: ReadonlySet<string>, other: ReadonlySet<string>): boolean =>
-		[...words].slice(words.size > 2 ? 1 : 0).every(word => other.has(word));
-	return !isCommonValue(before.value) || keepsWords(oldWords, newWords) || keepsWords(newWords, oldWords)
-		? similarity
-		: 0;
 }
 
 /** Pairs the settings that only one side has, if their values are equal and their names have words in common. */

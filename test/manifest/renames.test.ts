@@ -19,6 +19,11 @@ const pair = (removed: readonly Resource[], added: readonly Resource[]): readonl
 it.each([
 	['a new hash', config('web-5f7c', {a: '1'}), config('web-9a1b', {b: '2'})],
 	['a first hash', config('web', {a: '1'}), config('web-9a1b', {b: '2'})],
+	[
+		'a suffix and their keys',
+		config('raft-id', {'raft-cluster-id': 'x7f'}),
+		config('raft', {'cluster-id': 'x7f', node: 'a'}),
+	],
 	['a prefix', service('web', 80), service('shop-web', 80)],
 	['another name with the same content', service('web', 80), service('storefront', 80)],
 	['a prefix, without content', resource('ServiceAccount', 'web'), resource('ServiceAccount', 'shop-web')],
@@ -29,6 +34,11 @@ it.each([
 it.each([
 	['kind', config('web', {a: '1'}), resource('Secret', 'web', {data: {a: '1'}})],
 	['content, despite a shared prefix', config('web-config', {a: '1'}), config('web-scripts', {b: '2'})],
+	[
+		'kind and claims',
+		resource('StatefulSet', 'db', {spec: {volumeClaimTemplates: [{}]}}),
+		resource('Deployment', 'db'),
+	],
 	['port', service('web', 80), service('web-metrics', 9090, 'web')],
 	['name, without content', resource('ServiceAccount', 'web'), resource('ServiceAccount', 'backup')],
 ])('does not pair resources that differ in %s', (_, before, after) => {
@@ -45,7 +55,7 @@ it.each([
 	['Deployment', 'server', 'backup', 1],
 	['StatefulSet', 'server', 'backup', 1],
 	['Deployment', 'server', 'reports', 0],
-])('pairs a rewritten workload with %s/%s only if %s selects the same pods', (kind, name, app, count) => {
+])('pairs a rewritten workload with %s/%s, which selects %s, %i times', (kind, name, app, count) => {
 	const spec = (label: string, args: readonly string[]): Mapping => ({
 		spec: {selector: {matchLabels: {app: label}}, template: {spec: {containers: [{name: 'main', args}]}}},
 	});
