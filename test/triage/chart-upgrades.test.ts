@@ -24,9 +24,13 @@ it.each([
 	const {lastUpgrade} = await diagnose({
 		revisions,
 		before: [database(from), settings({MODE: 'fast'})],
-		live: [...run(database(to)), settings({MODE: 'safe'})],
+		live: [
+			...run(database(to), {metadata: {ownerReferences: [{kind: 'StatefulSet', name: 'web', controller: true}]}}),
+			settings({MODE: 'safe'}),
+		],
 	});
 	expect(lastUpgrade?.changes[0]?.resource.kind).toBe(kind);
+	expect(lastUpgrade?.rollback?.risk).toBe(kind === 'StatefulSet' ? 'high' : 'medium');
 });
 
 it('lists a renamed resource, key or variable once, with its replacement', async () => {

@@ -71,7 +71,7 @@ function checkDamage(facts: Facts, option: Option, preflight: Objection): Object
 	const messages = all.slice(0, maxListedConsequences);
 	const more = all.length > messages.length ? ` The plan lists ${all.length - messages.length} more.` : '';
 	return {
-		risk: isUnsafe ? 'high' : 'medium',
+		risk: isUnsafe || damage.some(({replacesReadyVersion = false}) => replacesReadyVersion) ? 'high' : 'medium',
 		isUnsafe,
 		warning: messages.join(' ') + more,
 		// Unlike Helm, the rollback action asks before it loses data.
