@@ -52,11 +52,12 @@ export async function findCompleteChart(
 
 		for (const source of sources.value) {
 			const files = await loadVerifiedCopy(context, stored, source);
+			const name = location === 'cache' ? "the chart in Helm's cache" : source;
 			if (files.ok) {
-				return {chart: {files: files.value, origin: 'search', source}, warnings, canDownload: false};
+				return {chart: {files: files.value, origin: 'search', source: name}, warnings, canDownload: false};
 			}
 
-			warnings.push(`${source} was not used. ${files.problem.message}`);
+			warnings.push(`Did not use ${name}. ${files.problem.message}`);
 		}
 	}
 

@@ -1,21 +1,21 @@
 /** Helm's dry run stores no record, so it does not notice one that is too large. */
 import {Buffer} from 'node:buffer';
-import {gzipSync} from 'node:zlib';
 import type {Release} from '../../helm/types.ts';
 import type {History} from '../../release/history/types.ts';
 import {listChartFiles} from '../../release/record/chart-files.ts';
-import {maxPayloadBytes} from '../../release/record/encode.ts';
+import {encodeRelease, maxPayloadBytes} from '../../release/record/encode.ts';
 import {formatBytes} from '../../shared/format.ts';
 import type {UpgradePreview} from './types.ts';
 
-/** Go's gzip gives a slightly different size, so a record this close to the limit may or may not fit. */
-const tolerance = 0.02;
+/** Go's gzip differs from ours by about 2%, so a record this close to the limit may or may not fit. */
+const tolerance = 0.03;
 
 const maxListedFiles = 3;
 
-const toBase64Length = (bytes: number): number => 4 * Math.ceil(bytes / 3);
-
-const measure = (text: string): number => toBase64Length(gzipSync(text, {level: 9}).length);
+function measure(text: string): number {
+	const encoded = encodeRelease(text);
+	return encoded.ok ? encoded.payload.length : encoded.bytes;
+}
 
 type Part = readonly [file: string, stored: string];
 
@@ -49,7 +49,7 @@ export function checkRecordSize(
 	driver: History['release']['driver'],
 ): Pick<UpgradePreview, 'blockers' | 'warnings'> {
 	const fits = (bytes: number): boolean => driver === 'sql' || bytes < maxPayloadBytes * (1 - tolerance);
-	const uncompressed = toBase64Length(Buffer.byteLength(release.json));
+	const uncompressed = (4 * Buffer.byteLength(release.json)) / 3;
 	const size = fits(uncompressed) ? uncompressed : measure(release.json);
 	if (fits(size)) {
 		return {blockers: [], warnings: []};

@@ -22,7 +22,7 @@ export type SelectedChart = {
 	readonly files: ChartFiles;
 	/** `search` is a complete copy of the stored chart, already verified against the stored manifest. */
 	readonly origin: 'record' | 'search' | 'user';
-	/** Its path or reference, unless it is from the record. */
+	/** What messages call it, unless it is from the record. */
 	readonly source?: string;
 	/** The subcharts that are empty in `files`. */
 	readonly stubs?: readonly Subchart[];
