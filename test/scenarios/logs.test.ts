@@ -42,6 +42,14 @@ const triageWithLog = async (name: string, log: string): Promise<Triage> => {
 	return triage;
 };
 
+const diagnoses = new Map<string, Triage>();
+
+async function triageWithOwnLog(name: string): Promise<Triage> {
+	const triage = diagnoses.get(name) ?? (await triageWithLog(name, readLog(name)));
+	diagnoses.set(name, triage);
+	return triage;
+}
+
 describe('recorded Helm errors', () => {
 	it('includes more than 70 logs', () => {
 		expect(scenariosWithLogs.length).toBeGreaterThan(70);
@@ -49,12 +57,12 @@ describe('recorded Helm errors', () => {
 
 	it.each(scenariosWithLogs)('%s: reports the expected rule first', async name => {
 		const {row, situation} = readExpected(name);
-		const triage = await triageWithLog(name, readLog(name));
+		const triage = await triageWithOwnLog(name);
 		expect(triage.findings[0]?.row).toBe(row === 'none' ? situation : row);
 	});
 
 	it.each(scenariosWithLogs)('%s: cites every error in the log as evidence', async name => {
-		const triage = await triageWithLog(name, readLog(name));
+		const triage = await triageWithOwnLog(name);
 		const evidenceSources = triage.findings.flatMap(({evidence}) => evidence.map(({where}) => where));
 		const lines = explainLog(readLog(name))
 			.filter(({row}, index, all) => all.findIndex(logError => logError.row === row) === index)
@@ -64,7 +72,7 @@ describe('recorded Helm errors', () => {
 	});
 
 	it.each(scenariosWithLogs)('%s: never reports certainty from the log alone', async name => {
-		const triage = await triageWithLog(name, readLog(name));
+		const triage = await triageWithOwnLog(name);
 		const byLog = triage.findings.filter(({evidence}) =>
 			evidence.every(({where, seen}) => !seen || where.startsWith('helm.log')),
 		);
@@ -132,7 +140,7 @@ describe('errors that leave no release record', () => {
 	it.each(['wrong-namespace-helm3', 'wrong-namespace-helm4'])(
 		'%s: points to the correct namespace and recommends nothing',
 		async name => {
-			const {findings, recommended} = await triageWithLog(name, readLog(name));
+			const {findings, recommended} = await triageWithOwnLog(name);
 			expect(findings[0]).toMatchObject({
 				row: 'no-deployed-release',
 				severity: 'critical',
@@ -147,7 +155,7 @@ describe('errors that leave no release record', () => {
 	it.each(['owned-by-another-helm3', 'owned-by-another-helm4'])(
 		'%s: recommends adopting an unowned resource',
 		async name => {
-			const {findings, recommended} = await triageWithLog(name, readLog(name));
+			const {findings, recommended} = await triageWithOwnLog(name);
 			expect(findings[0]).toMatchObject({row: 'ownership-refused', confidence: 'likely'});
 			expect(recommended).toMatchObject({id: 'adopt', command: null});
 		},
@@ -156,7 +164,7 @@ describe('errors that leave no release record', () => {
 	it.each(['owned-by-a-release-helm3', 'owned-by-a-release-helm4'])(
 		"%s: does not recommend adopting another release's resource",
 		async name => {
-			const {findings, recommended} = await triageWithLog(name, readLog(name));
+			const {findings, recommended} = await triageWithOwnLog(name);
 			expect(findings[0]?.title).toEqual(wording('ConfigMap'));
 			expect(recommended?.id).toBe('upgrade');
 		},

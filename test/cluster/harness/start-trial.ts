@@ -2,13 +2,23 @@ import {inject} from 'vitest';
 import {guardObjects} from './guard-objects.ts';
 import {openTrial, type Trial} from './trial.ts';
 
+/** Helm spends three quarters of a deploy's CPU time on OpenAPI schemas, which a valid test chart does not need. */
+const skipOpenApiValidation = (trial: Trial): Trial => ({
+	...trial,
+	async helm(major, arguments_, options) {
+		const isValidDeploy = ['install', 'upgrade'].includes(arguments_[0]!) && options?.mayFail !== true;
+		return trial.helm(major, isValidDeploy ? [...arguments_, '--disable-openapi-validation'] : arguments_, options);
+	},
+});
+
 /** Creates an isolated namespace and home directory for a test. */
 export const startTrial = async (): Promise<Trial> => {
 	const {
 		programs,
 		kubeconfigs: {admin},
 	} = inject('cluster');
-	return guardObjects(await openTrial(programs, admin));
+	const trial = await openTrial(programs, admin);
+	return guardObjects(isFullRun() ? trial : skipOpenApiValidation(trial));
 };
 
 /** Whether the run uses the built-in, disposable cluster rather than an external one. */
