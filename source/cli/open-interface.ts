@@ -132,7 +132,7 @@ export const openRelease = async (
 	}
 
 	const canDraw = hasTerminal(run) && !isDumbTerminal(run);
-	if (found.value === null || !canDraw || flags.given('output') || flags.given('log')) {
+	if (!canDraw || flags.given('output') || flags.given('log')) {
 		// Reuse the session: standard input can be read only once, and a login may have prompted.
 		return invokeCommand(
 			status,
@@ -143,6 +143,6 @@ export const openRelease = async (
 
 	return backends.startInterface(session.value, {
 		...withColorSetting(options, flags),
-		release: {...found.value, isRecord: record !== null},
+		release: {...found.value, isRecord: record !== null && found.value.standIn === undefined},
 	});
 };

@@ -1,8 +1,9 @@
-import {findRelease} from '../session/find-release.ts';
+import {findRelease, type ReleaseQuery} from '../session/find-release.ts';
+import {loadHistory} from '../session/load-history.ts';
 import type {Session} from '../session/types.ts';
 import {ok, type AppErrorCode, type Result, type AppError} from '../shared/result.ts';
 import {resolveTarget, resolveReleaseResources, type TriageTarget} from '../triage/target/resolve.ts';
-import {describeTarget} from '../triage/target/workload.ts';
+import {describeTarget, toStandInQuery} from '../triage/target/workload.ts';
 import type {CommandContext} from './command.ts';
 import type {ReleaseArgument} from './parse/arguments.ts';
 
@@ -59,22 +60,42 @@ export const readReleaseOrOwner = async <T>(
 		: owner;
 };
 
-/** Finds the release to open in the UI. Returns null for a resource without one. */
+async function findReleaseOrApplication(
+	session: Session,
+	query: ReleaseQuery,
+	{output, signal}: Pick<CommandContext, 'signal' | 'output'>,
+): Promise<Result<ReleaseQuery>> {
+	const found = await output.drain(findRelease(session, query, signal));
+	if (found.ok) {
+		return ok({...query, namespace: found.value.namespace, name: found.value.name ?? query.name});
+	}
+
+	const standIn = {type: 'application'} as const;
+	const application = notAReleaseCodes.has(found.problem.code)
+		? await output.drain(loadHistory(session, {...query, standIn}, signal))
+		: found;
+	if (!application.ok) {
+		return found;
+	}
+
+	const {namespace, name} = application.value.history.release;
+	return ok({namespace, name, standIn});
+}
+
+/** Finds the release, application or workload to open in the UI. */
 export const findInitialRelease = async (
 	session: Session,
 	release: Result<ReleaseArgument>,
 	context: Pick<CommandContext, 'positionals' | 'options' | 'signal' | 'output'>,
-): Promise<Result<(ReleaseArgument & {readonly notice?: string}) | null>> => {
-	const lookup = await readReleaseOrOwner(session, release, context, async query => {
-		const found = await context.output.drain(findRelease(session, query, context.signal));
-		return found.ok
-			? ok({revision: null, ...query, namespace: found.value.namespace, name: found.value.name ?? query.name})
-			: found;
-	});
+): Promise<Result<ReleaseArgument & ReleaseQuery & {readonly notice?: string}>> => {
+	const lookup = await readReleaseOrOwner(session, release, context, async query =>
+		findReleaseOrApplication(session, query, context),
+	);
 	if (!lookup.ok) {
 		return lookup;
 	}
 
 	const {target, found} = lookup.value;
-	return ok(found && {...found, ...(target && {notice: describeTarget(target)})});
+	const opened = found ?? (await toStandInQuery(session, target!, context.signal));
+	return ok({revision: null, ...opened, ...(target && {notice: describeTarget(target)})});
 };

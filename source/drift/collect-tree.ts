@@ -101,7 +101,7 @@ export async function* readResourceTree(
 				drift: null,
 				health: (hookHealth.ok ? hookHealth.value.health.get(hook.address) : null) ?? null,
 			})),
-		].map(resource => ({...resource, templates: listTemplates(resource.address)})),
+		].map(resource => ({...resource, templates: query.standIn ? [] : listTemplates(resource.address)})),
 		graph: buildGraph([...objects.map(({live}) => live).filter(live => isApiObject(live)), ...pods], {
 			isListed: (kind, namespace) => kind === 'Pod' && related.get('pods', namespace) !== null,
 		}),

@@ -34,6 +34,7 @@ import {
 	toDesiredObject,
 	type DriftCheckContext,
 	type DriftDryRunTarget,
+	reportStandInResource,
 } from './compare-object.ts';
 import {createFluxNormalizer} from './flux-ignore.ts';
 import {createIgnoreNormalizer, summarizeRuleUsage} from './ignore.ts';
@@ -131,7 +132,9 @@ async function* compareRelease(
 	const fluxReader = isFluxRelease ? await createReader(session, signal) : null;
 	const [liveResults, related, createPredictor, helmRelease] = await Promise.all([
 		cluster.read(objects, signal),
-		readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
+		history.release.standIn
+			? {autoscalers: [], marked: [], readErrors: []}
+			: readDriftRelatedResources({cluster, discovery: discovery.value, release, namespace}, kinds, signal),
 		prepareApplyPredictions(session, history, scope, signal),
 		fluxReader && readHelmRelease(fluxReader, history),
 	]);
@@ -162,6 +165,7 @@ async function* compareRelease(
 		],
 		server: dryRuns.value,
 	};
+	const compare = history.release.standIn ? reportStandInResource : compareStoredResource;
 	const compared: ObjectDrift[] = [];
 	for (const [index, object] of objects.entries()) {
 		const result = liveResults[index]!;
@@ -170,7 +174,7 @@ async function* compareRelease(
 			redactor.learnJson(omitManagedFields(result.value.value));
 		}
 
-		compared.push(compareStoredResource(object, result, context));
+		compared.push(compare(object, result, context));
 	}
 
 	// A resource that is stored in a removed API group has another address now.
@@ -225,7 +229,7 @@ export async function* loadHistoryForDrift(
 	signal: AbortSignal,
 ): AsyncTask<LoadedHistory> {
 	const {cluster, backend, location} = session;
-	if (cluster === null || backend !== 'cluster') {
+	if (cluster === null || backend !== 'cluster' || query.standIn !== undefined) {
 		return yield* loadHistory(session, query, signal);
 	}
 

@@ -376,6 +376,17 @@ export function compareStoredResource(
 	}
 }
 
+/** The manifest of a stand-in was made from the live resource, so there is nothing to compare. */
+export function reportStandInResource(
+	object: ManifestObject,
+	result: Result<ResourceLookup>,
+	context: DriftCheckContext,
+): ObjectDrift {
+	return result.ok && result.value.found === 'here'
+		? {...createEmptyDrift(object), state: 'equal', why: null, document: object.document, live: result.value.value}
+		: compareStoredResource(object, result, context);
+}
+
 export const reportUnlistedResource = (object: UnlistedResource, context: DriftCheckContext): ObjectDrift =>
 	reportUnmatchedResource(
 		object,

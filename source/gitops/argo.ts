@@ -1,111 +1,87 @@
-/** Argo CD renders charts and applies the result, so its applications have workloads but no Helm records. */
-import {getAnnotations, getLabels, getName, listAt, textAt} from '../kubernetes/fields.ts';
+/** Reads an Argo CD application: the resources that it tracks in one namespace, and its Application. */
+import {getLabels, getNamespace, listAt, textAt} from '../kubernetes/fields.ts';
+import type {ObjectName} from '../kubernetes/resource-name.ts';
+import type {ReleaseAddress} from '../release/address.ts';
 import {compact} from '../shared/compact.ts';
-import {formatCount, normalizeStatusMessage} from '../shared/format.ts';
-import type {ApiObject} from '../shared/json.ts';
-import {createReader, type GitOpsSession, type OptionalKindReader} from './reader.ts';
-import type {ArgoApplication} from './types.ts';
+import type {Mapping} from '../shared/json.ts';
+import {
+	applicationKind,
+	defaultArgoNamespace,
+	findTrackingApplication,
+	getListedNamespace,
+	instanceLabel,
+	parseApplication,
+	selectApplication,
+	type ApplicationName,
+} from './application.ts';
+import type {OptionalKindReader} from './reader.ts';
+import type {ArgoFacts, LiveApplication} from './types.ts';
 
-const instanceLabel = 'app.kubernetes.io/instance';
-
-const workloadTypes = [
+/** These are found even if the Application is unreadable or in another cluster. */
+const trackedTypes = [
 	...['Deployment', 'StatefulSet', 'DaemonSet'].map(kind => ({apiVersion: 'apps/v1', kind})),
 	{apiVersion: 'batch/v1', kind: 'CronJob'},
 	{apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout'},
+	{apiVersion: 'v1', kind: 'Service'},
+	...['Ingress', 'NetworkPolicy'].map(kind => ({apiVersion: 'networking.k8s.io/v1', kind})),
 ];
 
-/**
- * Returns `NAME`, or `NAMESPACE_NAME` for an Application outside Argo CD's own namespace. Most charts set the instance
- * label too, so it counts only together with Argo CD's field manager.
- */
-function findTrackingName(workload: ApiObject): string | undefined {
-	const labels = getLabels(workload);
-	const isApplied = listAt(workload, 'metadata.managedFields').some(
-		entry => textAt(entry, 'manager')?.startsWith('argocd-') === true,
-	);
-	return (
-		getAnnotations(workload)['argocd.argoproj.io/tracking-id']?.split(':', 1)[0] ??
-		labels['argocd.argoproj.io/instance'] ??
-		(isApplied ? labels[instanceLabel] : undefined)
-	);
+async function listApplications(
+	reader: OptionalKindReader,
+	{namespace, name}: ApplicationName,
+): Promise<readonly LiveApplication[]> {
+	const objects = await reader.list(applicationKind, [null, namespace ?? defaultArgoNamespace], name);
+	return objects.map(live => ({...parseApplication(live), live}));
 }
 
-/** `name` matches the Application or the release name that its chart was rendered with. Null matches all. */
-export async function readArgoApplications(
+/** Returns null if Argo CD does not track the resource. */
+export async function readApplicationOf(reader: OptionalKindReader, resource: Mapping): Promise<ArgoFacts | null> {
+	const tracking = findTrackingApplication(resource);
+	if (tracking === null) {
+		return null;
+	}
+
+	const application = selectApplication(await listApplications(reader, tracking), tracking, getNamespace(resource));
+	return {name: tracking.name, application: application ?? null, tracked: [resource]};
+}
+
+/** `name` is that of the Application, or else the release name that its chart was rendered with. */
+export async function readApplicationByName(
 	reader: OptionalKindReader,
-	namespace: string | null,
-	name: string | null,
-): Promise<readonly ArgoApplication[]> {
-	const lists = await Promise.all(workloadTypes.map(async type => reader.list(type, [namespace])));
-	const groups = Map.groupBy(
-		lists.flat().filter(workload => findTrackingName(workload) !== undefined),
-		workload => `${textAt(workload, 'metadata.namespace')}/${findTrackingName(workload)}`,
-	);
-	const found = [...groups.values()]
-		.map(workloads => {
-			const [application = '', home] = findTrackingName(workloads[0]!)!.split('_').toReversed();
-			return {name: application, namespace: textAt(workloads[0], 'metadata.namespace') ?? '', home, workloads};
-		})
-		.filter(
-			group =>
-				name === null ||
-				name === group.name ||
-				group.workloads.some(workload => getLabels(workload)[instanceLabel] === name),
-		);
-	if (found[0] === undefined) {
+	{namespace, name}: ReleaseAddress,
+): Promise<ArgoFacts | null> {
+	const lists = await Promise.all(trackedTypes.map(async type => reader.list(type, [namespace])));
+	const groups = Map.groupBy(lists.flat(), resource => findTrackingApplication(resource)?.name);
+	groups.delete(undefined);
+	const tracked =
+		groups.get(name) ?? groups.values().find(group => group.some(item => getLabels(item)[instanceLabel] === name));
+	if (tracked !== undefined) {
+		const found = await readApplicationOf(reader, tracked[0]!);
+		return found && {...found, tracked};
+	}
+
+	const candidates = await listApplications(reader, {namespace: null, name});
+	const application = candidates.find(item => item.name === name && getListedNamespace(item) === namespace);
+	return application === undefined ? null : {name, application, tracked: []};
+}
+
+export const isRemoteApplication = ({application, tracked}: ArgoFacts): boolean =>
+	application?.isInCluster === false && tracked.length === 0;
+
+/** Lists what the Application deploys to a namespace of this cluster, and the hooks of its last sync. */
+export function listApplicationResources(argo: ArgoFacts, namespace: string): readonly ObjectName[] {
+	const {application} = argo;
+	if (application === null || isRemoteApplication(argo)) {
 		return [];
 	}
 
-	const applications = await reader.list(
-		{apiVersion: 'argoproj.io/v1alpha1', kind: 'Application'},
-		[null, found[0].home ?? 'argocd'],
-		found.length === 1 ? found[0].name : undefined,
-	);
-	return found.map(({home, ...group}) => {
-		const matches = applications.filter(
-			live => getName(live) === group.name && [undefined, textAt(live, 'metadata.namespace')].includes(home),
-		);
-		const live =
-			matches.length === 1
-				? matches[0]
-				: matches.find(match => textAt(match, 'spec.destination.namespace') === group.namespace);
-		return {...group, live: live ?? null};
-	});
-}
-
-export const findArgoApplications = async (
-	session: GitOpsSession,
-	namespace: string | null,
-	signal: AbortSignal,
-): Promise<readonly ArgoApplication[]> => readArgoApplications(await createReader(session, signal), namespace, null);
-
-/** Example: `Degraded, OutOfSync`. */
-export const formatApplicationStatus = ({live}: ArgoApplication): string =>
-	live === null
-		? 'status not readable'
-		: ['health', 'sync'].map(part => textAt(live, `status.${part}.status`) ?? `${part} unknown`).join(', ');
-
-export function listApplicationErrors({live}: ArgoApplication): readonly string[] {
-	const health = textAt(live, 'status.health.status') ?? '';
-	return compact([
-		...listAt(live, 'status.conditions')
-			.filter(condition => textAt(condition, 'type')?.endsWith('Error') === true)
-			.map(condition => `${textAt(condition, 'type')}: ${textAt(condition, 'message') ?? ''}`),
-		['Failed', 'Error'].includes(textAt(live, 'status.operationState.phase') ?? '') &&
-			`the last sync failed: ${textAt(live, 'status.operationState.message') ?? ''}`,
-		['Degraded', 'Missing'].includes(health) && (textAt(live, 'status.health.message') ?? `health is ${health}`),
-	]).map(message => normalizeStatusMessage(message));
-}
-
-const maxNamedApplications = 5;
-
-/** Explains an empty release list. */
-export function describeArgoApplications(applications: readonly ArgoApplication[]): string {
-	const names = applications
-		.slice(0, maxNamedApplications)
-		.map(item => `${item.namespace}/${item.name} (${formatApplicationStatus(item)})`);
-	return (
-		`Argo CD manages ${formatCount(applications.length, 'application')} here and writes no Helm records: ` +
-		`${names.join(', ')}${applications.length > names.length ? ', …' : ''}.`
-	);
+	const synced = listAt(application.live, 'status.operationState.syncResult.resources');
+	return [...listAt(application.live, 'status.resources'), ...synced.filter(entry => 'hookType' in entry)]
+		.filter(entry => entry['namespace'] === namespace)
+		.map(entry => ({
+			apiVersion: compact([textAt(entry, 'group'), textAt(entry, 'version')]).join('/'),
+			kind: textAt(entry, 'kind') ?? '',
+			namespace,
+			name: textAt(entry, 'name') ?? '',
+		}));
 }

@@ -2,11 +2,10 @@
 import {Buffer} from 'node:buffer';
 import {getLabels, listAt, mapAt, objectAt, textAt} from '../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../kubernetes/object-fields.ts';
-import {getTargetNamespace} from '../release/history/identity.ts';
 import type {History} from '../release/history/types.ts';
 import {findHelmReleaseLabels} from '../release/record/flux-origin.ts';
 import type {ApiObject, Mapping} from '../shared/json.ts';
-import {readArgoApplications} from './argo.ts';
+import {readApplicationByName, readApplicationOf} from './argo.ts';
 import {findHelmReleaseByName, helmReleaseKind, managesRecords, parseHelmRelease} from './helm-release.ts';
 import {createReader, type GitOpsSession, type OptionalKindReader} from './reader.ts';
 import type {FailingObject, FluxFacts, FluxReference, GitOpsFacts, LiveHelmRelease, ValuesSource} from './types.ts';
@@ -174,18 +173,30 @@ async function readFluxFacts(reader: OptionalKindReader, helmRelease: LiveHelmRe
 	return {helmRelease, failing, source: source === 'absent' ? null : source, kustomization, valuesFrom};
 }
 
+async function readArgoFacts(reader: OptionalKindReader, {release, revisions}: History): Promise<GitOpsFacts['argo']> {
+	const {namespace, name, standIn} = release;
+	if (namespace === null || (standIn === undefined && revisions.length > 0)) {
+		return null;
+	}
+
+	if (standIn?.type !== 'resources') {
+		return readApplicationByName(reader, {namespace, name});
+	}
+
+	const resource = standIn.resources[0]!;
+	const live = await reader.get(resource.apiVersion, {...resource, namespace: resource.namespace ?? namespace});
+	return live === null || live === 'absent' ? null : readApplicationOf(reader, live);
+}
+
 /** `session` should cache its reads. For a release with records on a cluster without Flux, only discovery is needed. */
 export async function readGitOps(session: GitOpsSession, history: History, signal: AbortSignal): Promise<GitOpsFacts> {
 	const reader = await createReader(session, signal);
-	const {release, revisions} = history;
-	const helmRelease = await readHelmRelease(reader, history);
-	session.redactor?.learnJson(helmRelease?.live ?? null);
+	const helmRelease = history.release.standIn ? null : await readHelmRelease(reader, history);
+	const argo = helmRelease === null ? await readArgoFacts(reader, history) : null;
+	session.redactor?.learnJson(helmRelease?.live ?? argo?.application?.live ?? null);
 	return {
 		flux: helmRelease && (await readFluxFacts(reader, helmRelease)),
-		argo:
-			helmRelease === null && revisions.length === 0
-				? await readArgoApplications(reader, getTargetNamespace(release), release.name)
-				: [],
+		argo,
 		notChecked: [...new Map(reader.notChecked.map(item => [item.what, item])).values()],
 	};
 }
@@ -197,5 +208,5 @@ export async function collectGitOpsFacts(
 	signal: AbortSignal,
 ): Promise<{readonly gitops?: GitOpsFacts}> {
 	const gitops = await readGitOps(session, history, signal);
-	return history.revisions.length === 0 && gitops.flux === null && gitops.argo.length === 0 ? {} : {gitops};
+	return history.revisions.length === 0 && gitops.flux === null && gitops.argo === null ? {} : {gitops};
 }

@@ -1,4 +1,5 @@
 import type {ApiObject, Mapping} from '../shared/json.ts';
+import type {ApplicationSummary} from './application.ts';
 import type {HelmRelease} from './helm-release.ts';
 
 export type LiveHelmRelease = HelmRelease & {readonly live: Mapping};
@@ -31,17 +32,19 @@ export type FluxFacts = {
 	readonly kustomization: (FluxReference & {readonly live: ApiObject | null}) | null;
 };
 
-export type ArgoApplication = {
+export type LiveApplication = ApplicationSummary & {readonly live: Mapping};
+
+export type ArgoFacts = {
 	readonly name: string;
-	readonly namespace: string;
-	readonly workloads: readonly Mapping[];
-	/** The Application, or null if it could not be read. */
-	readonly live: ApiObject | null;
+	/** The resources that were found by their tracking label or annotation. */
+	readonly tracked: readonly Mapping[];
+	/** Null if it is unreadable or in another cluster. */
+	readonly application: LiveApplication | null;
 };
 
 export type GitOpsFacts = {
 	readonly flux: FluxFacts | null;
 	/** Collected only for a name that has no release records. */
-	readonly argo: readonly ArgoApplication[];
+	readonly argo: ArgoFacts | null;
 	readonly notChecked: ReadonlyArray<{readonly what: string; readonly verb: string | null}>;
 };

@@ -39,8 +39,8 @@ export const stateStyles = {
 } as const satisfies Record<StateName, unknown>;
 
 /** Ready pods do not show that a release works, so the list's own checks can only find that it fails. */
-export function getRowVerdict({health, fluxProblem}: Pick<RowWithHealth, 'health' | 'fluxProblem'>): Verdict {
-	const problem = isUnhealthy(health) ? health.problem : fluxProblem;
+export function getRowVerdict({health, gitOpsProblem}: Pick<RowWithHealth, 'health' | 'gitOpsProblem'>): Verdict {
+	const problem = isUnhealthy(health) ? health.problem : gitOpsProblem;
 	return typeof problem === 'string'
 		? failing(problem)
 		: unknown(health.problem ?? (health.status === 'ready' ? 'pods ready; not triaged' : 'not triaged'));

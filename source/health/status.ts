@@ -220,11 +220,28 @@ function evaluateHealthField(object: ApiObject): HealthResult | null {
 	}
 }
 
+/** Matches `Running` and `Cluster in healthy state`, but not `NotReady` or `not ready`. */
+const settledPhasePattern =
+	/(?<!not[ -])\b(?:ready|running|healthy|active|available|bound|succe\w+|completed?|enabled|valid|deployed|synced|created|applied|reconciled|green|ok)\b/iu;
+
+/** Operators choose their own phases, so one that is not known to be good is quoted, not judged. */
+function evaluatePhase(object: ApiObject): HealthResult | null {
+	const field = ['status.health', 'status.phase', 'status.state', 'status.status'].find(
+		path => textAt(object, path) !== null,
+	);
+	const phase = field === undefined ? null : textAt(object, field);
+	const isConfirmed = getConditions(object).some(({type}) => healthyConditionTypes.has(type));
+	return phase === null || isConfirmed || settledPhasePattern.test(phase)
+		? null
+		: reportUnknown(`${field} is ${normalizeStatusMessage(phase)}`);
+}
+
 /** The conditions that Gateway API routes have for each parent are judged together with those parents, by triage. */
 const evaluateCustomStatus = (object: ApiObject, group: string): HealthResult | null =>
 	evaluateConditions(getConditions(object)) ??
 	evaluateHealthField(object) ??
-	(group === 'gateway.networking.k8s.io' ? null : evaluateNestedConditions(object));
+	(group === 'gateway.networking.k8s.io' ? null : evaluateNestedConditions(object)) ??
+	(isBuiltInGroup(group) ? null : evaluatePhase(object));
 
 /** Kinds that need a status to be evaluated. The API server always returns one, even if it is empty. */
 const statusRequiredEvaluators: ReadonlyMap<string, KindEvaluator> = new Map([

@@ -1,14 +1,17 @@
 import pLimit from 'p-limit';
 import {runbookRules} from '../explain/catalog/runbook.ts';
 import type {RuleId, Severity} from '../explain/types.ts';
-import {findArgoApplications} from '../gitops/argo.ts';
+import {applicationKind} from '../gitops/application.ts';
 import {helmReleaseKind} from '../gitops/helm-release.ts';
 import {compareStates, needsAttention, type StateName} from '../health/release-state.ts';
-import {listFluxOnlyRows} from '../health/releases/rows.ts';
+import {collectApplications} from '../health/releases/collect.ts';
+import {listReadErrors} from '../health/releases/evaluate.ts';
+import {listRowsWithoutRecords} from '../health/releases/rows.ts';
+import {getApiGroup, type KindVersion} from '../kubernetes/resource-name.ts';
 import type {Redactor} from '../redact/types.ts';
 import {formatReleaseAddress} from '../release/address.ts';
 import type {ReleaseRow} from '../release/history/types.ts';
-import {listFlux, type FluxListing} from '../session/helm-releases.ts';
+import {listFlux} from '../session/helm-releases.ts';
 import {listReleases} from '../session/list-releases.ts';
 import type {ReadFailure} from '../session/read-errors.ts';
 import type {Session} from '../session/types.ts';
@@ -33,6 +36,8 @@ export type ScanFinding = Pick<ReleaseRow, 'namespace' | 'name' | 'revision'> &
 	};
 
 export type ScanState = Pick<ReleaseRow, 'namespace' | 'name'> & {
+	/** Set if it is an application, not a release. */
+	readonly manager?: 'Argo CD';
 	readonly state: StateName;
 	/** The state's short label. */
 	readonly problem: string;
@@ -47,6 +52,8 @@ export type ClusterScan = {
 	readonly context: string | null;
 	/** The number of releases that were triaged. */
 	readonly releases: number;
+	/** The same for Argo CD applications. */
+	readonly applications: number;
 	/** The cluster's time in RFC 3339, or null if it is not known. */
 	readonly time: string | null;
 	/** One for each triaged release, worst first. */
@@ -67,7 +74,7 @@ export type RuleGroup = {
 /** `kubeMinor` is the minor version of a planned cluster upgrade. */
 export type ScanOptions = {readonly kubeMinor: number | null; readonly sampleLogs?: boolean};
 
-type ScanTarget = Pick<ReleaseRow, 'namespace' | 'name' | 'driver'>;
+type ScanTarget = Pick<ReleaseRow, 'namespace' | 'name' | 'driver' | 'standIn'>;
 
 const maxConcurrentClusters = 4;
 
@@ -119,12 +126,12 @@ function summarizeState({state, lock, evidence}: Triage, {text}: Redactor): Omit
 
 async function scanRelease(
 	session: Session,
-	{namespace, name, driver}: ScanTarget,
+	{namespace, name, driver, standIn}: ScanTarget,
 	{kubeMinor, sampleLogs = false}: ScanOptions,
 	signal: AbortSignal,
 ): Promise<Result<{state: ScanState; findings: readonly ScanFinding[]; unknown: readonly ReadFailure[]}>> {
 	const read = await drainSteps(
-		collectReleaseFacts({...session, driver}, {namespace, name, live: true, sampleLogs}, signal),
+		collectReleaseFacts({...session, driver}, {namespace, name, standIn, live: true, sampleLogs}, signal),
 	);
 	if (!read.ok) {
 		return read;
@@ -137,20 +144,27 @@ async function scanRelease(
 	// A substring keeps its whole manifest in memory, and a copy does not.
 	return ok(
 		structuredClone({
-			state: {namespace, name, ...summarizeState(result, session.redactor)},
-			findings: [...findings, ...(kubeMinor === null ? [] : findApiRemovals(facts, kubeMinor))].map(finding => ({
-				context: session.location.context,
+			state: {
 				namespace,
 				name,
-				revision: facts.release.revision,
-				rule: finding.row,
-				severity: finding.severity,
-				confidence: finding.confidence,
-				impact: finding.impact.level,
-				cause: finding.cause?.code ?? null,
-				title: text(finding.title),
-				...(finding.upstream && {upstream: finding.upstream}),
-			})),
+				...(standIn && {manager: 'Argo CD' as const}),
+				...summarizeState(result, session.redactor),
+			},
+			findings: [...findings, ...(kubeMinor === null || standIn ? [] : findApiRemovals(facts, kubeMinor))].map(
+				finding => ({
+					context: session.location.context,
+					namespace,
+					name,
+					revision: facts.release.revision,
+					rule: finding.row,
+					severity: finding.severity,
+					confidence: finding.confidence,
+					impact: finding.impact.level,
+					cause: finding.cause?.code ?? null,
+					title: text(finding.title),
+					...(finding.upstream && {upstream: finding.upstream}),
+				}),
+			),
 			unknown: unknown.map(({what, verb}) => ({what: text(what), verb})),
 		}),
 	);
@@ -166,10 +180,11 @@ const mergeReleases = <T>(
 		releases: [...new Set(group.map(([release]) => formatReleaseName(release)))],
 	}));
 
-/** A cluster without Flux also denies the list, so discovery decides. */
-async function listFluxErrors(
+/** A cluster without Flux or Argo CD also denies the list, so discovery decides. */
+async function listGitOpsErrors(
 	{cluster}: Session,
-	{problem}: FluxListing,
+	type: KindVersion,
+	problem: AppError | null,
 	signal: AbortSignal,
 ): Promise<readonly AppError[]> {
 	if (problem === null || problem.code === 'not-found') {
@@ -177,7 +192,10 @@ async function listFluxErrors(
 	}
 
 	const discovery = await cluster?.discover(signal);
-	return discovery?.ok === true && discovery.value.kinds.some(({kind}) => kind === helmReleaseKind.kind)
+	return discovery?.ok === true &&
+		discovery.value.kinds.some(
+			({kind, apiVersion}) => kind === type.kind && getApiGroup(apiVersion) === getApiGroup(type.apiVersion),
+		)
 		? [problem]
 		: [];
 }
@@ -190,21 +208,26 @@ export async function* scanCluster(
 ): AsyncTask<ClusterScan> {
 	const {context, namespace, allNamespaces} = session.location;
 	const scope = allNamespaces ? null : namespace;
-	const fluxListing = listFlux(session, scope, signal);
+	const listGitOps = async (where: string | null) =>
+		Promise.all([listFlux(session, where, signal), collectApplications(session, where, signal)]);
+	const gitOpsListing = listGitOps(scope);
 	const listed = yield* forwardProgress(listReleases(session, {namespace: scope, check: false}, signal));
 	if (!listed.ok) {
 		return listed;
 	}
 
 	const {rows, listing} = listed.value;
-	const wide = await fluxListing;
+	const wide = await gitOpsListing;
 	const {narrowedTo} = listing;
-	const flux = narrowedTo === null ? wide : await listFlux(session, narrowedTo, signal);
-	const known = [...rows, ...listFluxOnlyRows(rows, flux)];
-	const applications = known.length === 0 ? await findArgoApplications(session, narrowedTo ?? scope, signal) : [];
-	const releases: readonly ScanTarget[] = [
-		...known,
-		...applications.map(item => ({namespace: item.namespace, name: item.name, driver: session.driver ?? 'secret'})),
+	const [flux, {applications, workloads}] = narrowedTo === null ? wide : await listGitOps(narrowedTo);
+	const releases: readonly ScanTarget[] = [...rows, ...listRowsWithoutRecords(rows, flux, applications.items)];
+	const readErrors = [
+		...listing.readErrors,
+		...(await listGitOpsErrors(session, helmReleaseKind, flux.problem, signal)),
+		...(await listGitOpsErrors(session, applicationKind, applications.problem, signal)),
+		...listReadErrors(workloads)
+			.slice(0, 1)
+			.map(({message}) => ({message: `workloads without a release: ${message}`})),
 	];
 	const results = yield* visitReleases(
 		session,
@@ -220,16 +243,13 @@ export async function* scanCluster(
 	const scanned = results.flatMap(([row, result]) => (result.ok ? [{row, ...result.value}] : []));
 	return ok({
 		context,
-		releases: scanned.length,
+		releases: scanned.filter(({row}) => row.standIn === undefined).length,
+		applications: scanned.filter(({row}) => row.standIn !== undefined).length,
 		time: listing.serverTimeIsFloor ? null : formatApiTimestamp(listing.serverTime),
 		states: scanned.map(({state}) => state).toSorted((a, b) => compareStates(a.state, b.state)),
 		findings: scanned.flatMap(({findings}) => findings),
 		notChecked: [
-			...[...listing.readErrors, ...(await listFluxErrors(session, flux, signal))].map(({message}) => ({
-				what: text(message),
-				verb: null,
-				releases: [],
-			})),
+			...readErrors.map(({message}) => ({what: text(message), verb: null, releases: []})),
 			...mergeReleases(
 				scanned.flatMap(({row, unknown}) => unknown.map(item => [row, item] as const)),
 				({what, verb}) => verb ?? what,
@@ -268,6 +288,7 @@ export async function* scanContexts(
 				: {
 						context,
 						releases: 0,
+						applications: 0,
 						time: null,
 						states: [],
 						findings: [],

@@ -45,7 +45,12 @@ type Failure = {readonly title: string; readonly cause?: {readonly reason: strin
  */
 export async function recordObservation(session: Session, history: History, failure: Failure | null): Promise<void> {
 	const revisions = getRevisionsVisibleToHelm(history);
-	if (session.readOnly || session.backend === 'folder' || revisions[0]?.status !== 'deployed') {
+	if (
+		session.readOnly ||
+		session.backend === 'folder' ||
+		history.release.standIn ||
+		revisions[0]?.status !== 'deployed'
+	) {
 		return;
 	}
 

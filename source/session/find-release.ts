@@ -10,7 +10,7 @@ import {
 	getRevisionFromMetadata,
 	sortByRevision,
 } from '../release/history/identity.ts';
-import type {ReleaseReference} from '../release/history/types.ts';
+import type {ReleaseReference, StandIn} from '../release/history/types.ts';
 import type {ReleaseRecordListing} from '../release/storage/types.ts';
 import {joinWithAnd} from '../shared/format.ts';
 import {drainSteps, forwardProgress, type TaskUpdate} from '../shared/progress.ts';
@@ -27,7 +27,7 @@ export type SameNameRelease = {
 };
 
 /** A release as the user specified it. A null namespace means the current namespace. */
-export type ReleaseQuery = {readonly namespace: string | null; readonly name: string};
+export type ReleaseQuery = {readonly namespace: string | null; readonly name: string; readonly standIn?: StandIn};
 
 /** Metadata of a release's records, from a single namespace and storage driver. */
 export type FoundRelease = {

@@ -1,15 +1,16 @@
 import type {Release} from '../helm/types.ts';
 import {getRecordCacheKey, type StoredObject, type StoredRecord} from '../kubernetes/object-metadata.ts';
 import {buildHistory} from '../release/history/build.ts';
-import type {History, ReleaseRecord, ReleaseReference, Revision} from '../release/history/types.ts';
+import type {History, ReleaseRecord, ReleaseReference, Revision, StandIn} from '../release/history/types.ts';
 import {decodeRecord} from '../release/record/decode-record.ts';
 import type {DecodedRecord} from '../release/record/types.ts';
 import {mapConcurrently} from '../shared/concurrency.ts';
 import {joinWithAnd} from '../shared/format.ts';
-import {forwardProgress, type AsyncTask, type ProgressStep, type TaskUpdate} from '../shared/progress.ts';
+import {forwardProgress, type AsyncTask, type ProgressStep, type TaskUpdate, drainSteps} from '../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../shared/result.ts';
 import {markFailingRevisions} from './failing-revisions.ts';
 import {findRelease, type FoundRelease, type ReleaseQuery} from './find-release.ts';
+import {readStandInHistory} from './stand-in.ts';
 import type {Session} from './types.ts';
 
 /** Selects the requested revision, or Helm's latest if null. The `not-found` error lists the available revisions. */
@@ -183,6 +184,24 @@ export type LoadedHistory = {
 	readonly serverTimeIsFloor: boolean;
 };
 
+/** Only a list of records tells the server's time. */
+async function loadStandIn(
+	session: Session,
+	query: ReleaseQuery,
+	standIn: StandIn,
+	signal: AbortSignal,
+): Promise<Result<LoadedHistory>> {
+	const namespace = query.namespace ?? session.location.namespace;
+	const [history, listed] = await Promise.all([
+		readStandInHistory(session, {namespace, name: query.name, standIn}, signal),
+		drainSteps(session.store.list({namespace, name: 'stand-in'}, signal)),
+	]);
+	const {serverTime = null, serverTimeIsFloor = false} = listed.ok ? listed.value : {};
+	return history.ok
+		? ok({history: history.value, serverTime: serverTime ?? session.clock.now(), serverTimeIsFloor})
+		: history;
+}
+
 const maxConcurrentHistoryReads = 16;
 
 /**
@@ -195,6 +214,10 @@ export async function* loadHistory(
 	query: ReleaseQuery,
 	signal: AbortSignal,
 ): AsyncTask<LoadedHistory> {
+	if (query.standIn !== undefined) {
+		return loadStandIn(session, query, query.standIn, signal);
+	}
+
 	const found = yield* findRelease(session, query, signal);
 	if (!found.ok) {
 		return found;

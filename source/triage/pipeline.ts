@@ -99,7 +99,7 @@ export async function gatherFacts(
 	const time = {now: serverTime, nowIsFloor: serverTimeIsFloor, staleAfter, clientDead};
 	const read = {...unreadFacts, ...collected, ...time, history};
 	const objects = read.drift.known ? read.drift.value.report.objects.map(({live}) => live) : [];
-	const owners = findExternalOwners(history, objects, collected.owners ?? []);
+	const owners = history.release.standIn ? [] : findExternalOwners(history, objects, collected.owners ?? []);
 	const namespace = history.release.namespace ?? location.namespace;
 	const policies = resolveAllPolicies(
 		{context: location.context, namespace, name: history.release.name, isOwned: owners.length > 0},
@@ -132,6 +132,8 @@ export type TriageQuery = ReleaseQuery & {
 	readonly findsClient?: boolean;
 	/** Whether `live` includes the releases that failing applications depend on. It does by default. */
 	readonly followsDependencies?: boolean;
+	/** Whether a name without readable records may be that of an Argo CD application. Never set for an action. */
+	readonly findsApplication?: boolean;
 	/** Findings from a user-supplied log, used to diagnose failures that leave no release record. */
 	readonly log?: LogFacts | null;
 	/** Activity observed between two samples of a pending release. */
@@ -282,6 +284,22 @@ export async function* collectReleaseFacts(
 	);
 	if (read.ok) {
 		return yield* collectFactsForHistory(cachedSession, read.value, query, signal);
+	}
+
+	if (query.standIn !== undefined) {
+		return read;
+	}
+
+	if (query.findsApplication === true && ['not-found', 'forbidden'].includes(read.problem.code)) {
+		const application = yield* collectReleaseFacts(
+			session,
+			{...query, standIn: {type: 'application'}},
+			signal,
+			cachedSession,
+		);
+		if (application.ok) {
+			return application;
+		}
 	}
 
 	if (read.problem.code !== 'not-found') {

@@ -95,7 +95,7 @@ const staleLockRules: Readonly<Record<string, RuleId>> = {
 };
 
 function decideRecordState(row: RowWithHealth, clock: LockClock): ReleaseState | null {
-	const {status, errors, newest, fluxProblem} = row;
+	const {status, errors, newest, gitOpsProblem} = row;
 	if (errors.some(({code}) => code === 'helm2')) {
 		return {name: 'unknown', problem: 'Helm 2 record'};
 	}
@@ -113,7 +113,7 @@ function decideRecordState(row: RowWithHealth, clock: LockClock): ReleaseState |
 		);
 	}
 
-	if (fluxProblem !== undefined) {
+	if (gitOpsProblem !== undefined) {
 		return fromRule('blocked', 'gitops-failed');
 	}
 

@@ -1,8 +1,10 @@
 /** The entries of the timeline, as the evidence stage finds them and the later stages read them. */
 import type {FieldOwner, ObjectDrift} from '../drift/types.ts';
+import type {Sync} from '../gitops/syncs.ts';
 import type {ReleaseAddress} from '../release/address.ts';
-import type {FieldChange} from '../shared/diff/change.ts';
+import type {FieldChange, Sides} from '../shared/diff/change.ts';
 import type {FieldPath} from '../shared/field-path.ts';
+import type {JsonValue} from '../shared/json.ts';
 import type {DecodedRevision} from './revisions.ts';
 import type {Facts, ResourceReference} from './types.ts';
 
@@ -24,6 +26,11 @@ export type Rollout = {
 	readonly resource: ResourceReference;
 	/** Redacted. */
 	readonly changes: readonly FieldChange[];
+	readonly templates: Sides<JsonValue>;
+	/** Whether the workload still has this template. */
+	readonly isCurrent: boolean;
+	/** The Argo CD sync during which it began. */
+	readonly sync?: Sync | undefined;
 };
 
 /** `facts` are those of the release that changed, and `release` is set if that is not the one being diagnosed. */
@@ -56,4 +63,5 @@ export type TimelineEntry =
 	| EditEntry
 	| (Write & {readonly source: 'write'})
 	| (Rollout & {readonly source: 'rollout'})
+	| {readonly source: 'sync'; readonly time: number; readonly sync: Sync}
 	| Occurrence;

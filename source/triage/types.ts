@@ -338,7 +338,17 @@ export type TimelineEvent = {
 	/** In milliseconds since the epoch, or null if it was not recorded. */
 	readonly time: number | null;
 	/** `write` and `rollout` are known only from the changed object. `failure` marks where the failure began. */
-	readonly source: 'revision' | 'edit' | 'write' | 'rollout' | 'pod' | 'node' | 'certificate' | 'action' | 'failure';
+	readonly source:
+		| 'revision'
+		| 'edit'
+		| 'write'
+		| 'rollout'
+		| 'sync'
+		| 'pod'
+		| 'node'
+		| 'certificate'
+		| 'action'
+		| 'failure';
 	/** Set if it happened in another release. */
 	readonly release: ReleaseAddress | null;
 	readonly revision: number | null;

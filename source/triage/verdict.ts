@@ -5,6 +5,7 @@ import {capitalize, joinWithAnd} from '../shared/format.ts';
 import {formatResource, toReference} from './causes/cause.ts';
 import type {Cause} from './causes/types.ts';
 import {doubtLabels, findDoubt} from './facts/doubts.ts';
+import {findApplicationDoubt} from './facts/gitops.ts';
 import {getWorkloads, isSameResource} from './facts/workloads.ts';
 import type {Diagnosis} from './link/types.ts';
 import {decideState} from './state.ts';
@@ -168,13 +169,15 @@ export function judgeRelease(
 		workloads.filter(({status}) => status === 'unknown'),
 		({reason}) => reason,
 	);
+	const applicationDoubt = facts.release.standIn?.type === 'application' ? findApplicationDoubt(facts) : null;
 	const verdict = findWorstVerdict([
 		...failures.map(({cause, title}) => failing(cause ? labelCause(cause) : title.replace(/\.$/u, ''))),
 		...workloads.map(item => ({...item, reason: item.reason && `${formatResource(item)}: ${item.reason}`})),
 		judgeCoverage(facts, observed),
+		applicationDoubt === null ? working : unknown(applicationDoubt),
 	]);
 	const isDeployed = getLastRevision(facts.history)?.status === 'deployed';
-	const doubt = verdict.status === 'working' ? null : labelDoubt(facts, diagnoses, observed);
+	const doubt = verdict.status === 'working' ? null : (applicationDoubt ?? labelDoubt(facts, diagnoses, observed));
 	return {
 		state: decideState(observed.findings, isDeployed, doubt),
 		observed: verdict,

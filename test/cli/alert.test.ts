@@ -2,6 +2,7 @@
 import {cpSync, globSync, readFileSync, writeFileSync} from 'node:fs';
 import {describe, expect, it, onTestFinished} from 'vitest';
 import {runWithAllCommands} from '../../source/cli/registry.ts';
+import {getAnnotations} from '../../source/kubernetes/fields.ts';
 import {fail} from '../../source/shared/result.ts';
 import {createRealSession} from '../support/builders/session-options.ts';
 import {wording} from '../support/wording.ts';
@@ -36,9 +37,8 @@ const editDemo = (edit: (resource: Resource) => Resource[]): string => {
 const detachFraud = (metadata: Record<string, unknown>): string =>
 	editDemo(resource => {
 		const {name} = resource.metadata;
-		const changes = name.startsWith('fraud')
-			? {annotations: {}, ...(resource.kind === 'Deployment' && metadata)}
-			: {};
+		const {'meta.helm.sh/release-name': _release, ...annotations} = getAnnotations(resource);
+		const changes = name.startsWith('fraud') ? {annotations, ...(resource.kind === 'Deployment' && metadata)} : {};
 		return name.startsWith('sh.helm.release.v1.fraud.')
 			? []
 			: [{...resource, metadata: {...resource.metadata, ...changes}}];
@@ -136,7 +136,7 @@ describe('workloads outside a release', () => {
 		const {code, stdout} = await triage(`${fraudPod} --full`, detachFraud(metadata));
 		expect(stdout).toEqual(wording());
 		expect(stdout).toContain('OOMKilled');
-		expect(stdout).not.toMatch(/revision \d|unmanaged-resource|helm-triage |upgrade/iv);
+		expect(stdout).not.toMatch(/revision \d|helm-triage |upgrade/iv);
 		expect(code).toBe(3);
 	});
 

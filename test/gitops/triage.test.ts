@@ -28,6 +28,11 @@ describe('failures before a revision', () => {
 		expect(result.findings[0]).toMatchObject({cause: {code}, title: expect.stringMatching(title) as string});
 	});
 
+	it.each(['db', 'api', 'cart', 'web', 'feed'])('recommends nothing for %s, whose fix is not known', async name => {
+		const {triage} = await openRecording('no-revision');
+		expect(await triage(name)).toMatchObject({code: 3, recommended: null});
+	});
+
 	it('reports a spec that the controller has not processed for long', async () => {
 		const {triage, clock} = await openRecording('ignored-drift', {
 			patches: {'HelmRelease/web': {metadata: {generation: 9}}},
@@ -36,7 +41,8 @@ describe('failures before a revision', () => {
 		await clock.pass(600_000);
 		expect(await triage()).toMatchObject({
 			code: 3,
-			recommended: {title: expect.stringContaining('helm-controller') as string},
+			findings: [{cause: {code: 'flux-not-reconciling'}, options: [{id: 'inspect'}]}],
+			recommended: null,
 		});
 	});
 });
@@ -153,49 +159,5 @@ describe('drift detection', () => {
 		const {run} = await openRecording('ignored-drift', withSpec({driftDetection: {mode, ignore: []}}));
 		const {stdout} = await run('triage web');
 		expect(stdout.includes('Flux reverts')).toBe(reverts);
-	});
-});
-
-describe('Argo CD', () => {
-	const workload = (metadata: Mapping): Mapping => ({
-		apiVersion: 'apps/v1',
-		kind: 'Deployment',
-		metadata: {namespace: 'store', name: 'front', ...metadata},
-		spec: {replicas: 1},
-	});
-	const labels = {'app.kubernetes.io/instance': 'kiosk'};
-	const tracked = workload({
-		annotations: {'argocd.argoproj.io/tracking-id': 'argocd_kiosk:apps/Deployment:store/front'},
-	});
-	const application = {
-		apiVersion: 'argoproj.io/v1alpha1',
-		kind: 'Application',
-		metadata: {namespace: 'argocd', name: 'kiosk'},
-		status: {health: {status: 'Degraded'}, sync: {status: 'Synced'}},
-	};
-
-	it.each(['triage kiosk', 'scan', 'list'])('shows the Application in %s', async line => {
-		const {run} = await openRecording('suspended', {namespace: 'store', added: [tracked, application]});
-		const {stdout, stderr} = await run(line);
-		expect(stdout + stderr).toEqual(wording());
-	});
-
-	it('points to the diagnosis of an unready workload', async () => {
-		const {triage} = await openRecording('suspended', {added: [tracked, application], denied: 'Application'});
-		const {findings, unknown} = await triage('store/kiosk');
-		expect(findings[0]?.options[0]?.command).toMatch(/^helm-triage triage deployment\/front .*--namespace=store/v);
-		expect(unknown.map(({verb}) => verb)).toContain('list applications.argoproj.io');
-	});
-
-	it.each([
-		['argocd-controller', true],
-		['kubectl', false],
-	])('trusts the instance label from %s: %s', async (manager, isArgo) => {
-		const {run} = await openRecording('suspended', {
-			namespace: 'store',
-			added: [workload({labels, managedFields: [{manager}]})],
-		});
-		const {stderr} = await run('list');
-		expect(stderr.includes('Argo CD')).toBe(isArgo);
 	});
 });

@@ -87,6 +87,6 @@ describe('the names in alerts', () => {
 		['a.eu.tenants.example.test', 'tenants'],
 		['a.b.example.test', 'any'],
 	])('routes %s to %s', (host, backend) => {
-		expect(findRoutes(objects, parseHost(host)!).map(({service}) => service)).toEqual([backend]);
+		expect(findRoutes(objects, parseHost(host)!).map(({service}) => service?.name)).toEqual([backend]);
 	});
 });

@@ -29,6 +29,23 @@ describe('findRoutes', () => {
 	const objects = [
 		ingress('shop.example.test', '/', 'web'),
 		ingress('shop.example.test', '/api(/|$)(.*)', 'api'),
+		{
+			apiVersion: 'networking.istio.io/v1',
+			kind: 'VirtualService',
+			spec: {
+				hosts: ['*.mesh.test', 'cart.shop.svc.cluster.local'],
+				http: [
+					{match: [{uri: {prefix: '/cart'}}], route: [{destination: {host: 'cart.shop.svc.cluster.local'}}]},
+					{route: [{destination: {host: 'home'}}]},
+				],
+			},
+		},
+		{
+			apiVersion: 'route.openshift.io/v1',
+			kind: 'Route',
+			spec: {subdomain: 'crm', to: {kind: 'Service', name: 'crm'}},
+			status: {ingress: [{host: 'crm.apps.test'}]},
+		},
 		ingress('*.example.test', '/', 'fallback'),
 		{
 			apiVersion: 'gateway.networking.k8s.io/v1',
@@ -46,9 +63,13 @@ describe('findRoutes', () => {
 		['https://Shop.example.test:8443/api/orders?id=1', ['api']],
 		['shop.example.test/apiary', ['web']],
 		['blog.example.test', ['fallback']],
+		['a.b.mesh.test/cart/1', ['cart']],
+		['a.mesh.test/about', ['home']],
+		['cart.shop.svc.cluster.local', []],
+		['crm.apps.test', ['crm']],
 		['a.b.example.test', []],
 		['pay.example.test:443', ['pay']],
 	])('routes %s to %j', (text, services) => {
-		expect(findRoutes(objects, parseHost(text)!).map(({service}) => service)).toEqual(services);
+		expect(findRoutes(objects, parseHost(text)!).map(({service}) => service?.name)).toEqual(services);
 	});
 });

@@ -80,7 +80,7 @@ export const collectHelmContext = async (
 export const failWithoutRecords = ({location}: Session, {release}: History, verb: string): ReturnType<typeof fail> =>
 	fail(
 		'not-found',
-		`Cannot ${verb} ${release.name}: it has no release records, only resources with its Helm ownership metadata.`,
+		`Cannot ${verb} ${release.name}: it has no release records.`,
 		`Run \`helm-triage triage ${release.namespace ?? location.namespace}/${release.name}\` for recovery options.`,
 	);
 

@@ -1,13 +1,13 @@
-import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
+import type {ApplicationSummary} from '../../gitops/application.ts';
 import type {HelmRelease} from '../../gitops/helm-release.ts';
 import {getRowVerdict} from '../../health/release-state.ts';
 import {buildHealthIndex, formatReadyPods, isUnhealthy} from '../../health/releases/evaluate.ts';
 import {collectListFacts} from '../../health/releases/list-status.ts';
 import {
 	createStatusLookup,
-	describeFluxStatus,
-	listFluxOnlyRows,
-	listFluxReadErrors,
+	describeGitOpsStatus,
+	listRowsWithoutRecords,
+	listGitOpsReadErrors,
 	maxReleasesToCheck,
 	type ListStatus,
 	type RowWithHealth,
@@ -51,10 +51,18 @@ const serializeHelmRelease = (helmRelease: HelmRelease, {name, line}: Output): S
 	message: helmRelease.failure && line(helmRelease.failure.message),
 });
 
+const serializeApplication = (application: ApplicationSummary, {name, line}: Output): SafeJson => ({
+	namespace: name(application.namespace),
+	name: name(application.name),
+	health: line(application.health),
+	sync: line(application.sync),
+	errors: application.errors.map(error => line(error)),
+});
+
 /** `source` is `record` if the status comes from the decoded record, or `label` if only its label was read. */
 const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
-	const {namespace, name, revision, status, updated, source, errors, health, helmRelease} = row;
-	const problem = health.problem ?? row.fluxProblem;
+	const {namespace, name, revision, status, updated, source, errors, health, helmRelease, application} = row;
+	const problem = health.problem ?? row.gitOpsProblem;
 	return {
 		namespace: output.name(namespace),
 		name: output.name(name),
@@ -70,17 +78,27 @@ const serializeRow = (row: RowWithHealth, output: Output): SafeJson => {
 		desiredPods: health.desired,
 		problem: problem === undefined ? null : output.line(problem),
 		...(helmRelease && {helmRelease: serializeHelmRelease(helmRelease, output)}),
+		...(application && {application: application.status && serializeApplication(application.status, output)}),
 	};
 };
 
 /** The documented format of `list -o json`. */
 const serializeReleaseList = (rows: readonly RowWithHealth[], output: Output): SafeJson => {
-	const {releases = [], helmReleases} = Object.groupBy(rows, ({newest}) =>
-		newest === null ? 'helmReleases' : 'releases',
-	);
+	const {
+		releases = [],
+		helmReleases,
+		applications,
+	} = Object.groupBy(rows, ({newest, application}) => {
+		if (application !== undefined) {
+			return 'applications';
+		}
+
+		return newest === null ? 'helmReleases' : 'releases';
+	});
 	return {
 		releases: releases.map(row => serializeRow(row, output)),
 		...(helmReleases && {helmReleases: helmReleases.map(row => serializeRow(row, output))}),
+		...(applications && {applications: applications.map(row => serializeRow(row, output))}),
 	};
 };
 
@@ -154,7 +172,10 @@ function formatReleaseTable(
 		{title: 'REV', align: 'right', cell: ({revision}) => revision},
 		{
 			title: 'STATUS',
-			cell: ({status, newest}) => createStatusCell(status ?? (newest === null ? 'no record' : null), output),
+			cell: ({status, newest, application}) =>
+				application
+					? safeLiteral('Argo CD')
+					: createStatusCell(status ?? (newest === null ? 'no record' : null), output),
 		},
 		{title: 'UPDATED', cell: ({updated}) => formatTimeCell(updated, localNow, output)},
 		isWide && {title: 'CHART', minWidth: 8, cell: row => output.line(formatChartWithVersion(row))},
@@ -180,13 +201,13 @@ const buildDetailsCell = (row: RowWithHealth, now: ClusterTime, output: Output):
 		output.line(
 			[
 				row.health.problem ?? '',
-				describeFluxStatus(row),
+				describeGitOpsStatus(row),
 				row.newest === null ? '' : summarizeReleaseRow(row, now),
 			]
 				.filter(part => part !== '')
 				.join(', '),
 		),
-		row.errors.length > 0 || row.fluxProblem !== undefined || isUnhealthy(row.health) ? 'bad' : 'plain',
+		row.errors.length > 0 || row.gitOpsProblem !== undefined || isUnhealthy(row.health) ? 'bad' : 'plain',
 	);
 
 const statusFilters: readonly string[] = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
@@ -204,7 +225,7 @@ export const listCommand: Command = {
 		'Reads no logs, and ready pods do not show that a release works. Use triage or scan --logs for that.',
 	],
 	flags: [
-		defineBooleanFlag('no-health', 'Do not read workloads, pods and Flux HelmReleases'),
+		defineBooleanFlag('no-health', 'Do not read workloads, pods, HelmReleases and Argo CD applications'),
 		defineBooleanFlag('check', 'Verify the latest record of each release against its labels'),
 		defineBooleanFlag('all', 'Show releases of every status (the default)', 'a'),
 		...statusFilters.map(status => defineBooleanFlag(status, `Show ${status} releases`)),
@@ -224,8 +245,8 @@ const skipSecretSearch = (session: Session): Session => ({
 
 /** Without `-o wide`, only a record's errors and those of Flux can quote its contents. */
 const learnQuotedReleases = ({redactor}: Session, rows: readonly RowWithHealth[]): void => {
-	for (const {newest, errors, fluxProblem} of rows) {
-		if (newest?.decoded?.release && (errors.length > 0 || fluxProblem !== undefined)) {
+	for (const {newest, errors, gitOpsProblem} of rows) {
+		if (newest?.decoded?.release && (errors.length > 0 || gitOpsProblem !== undefined)) {
 			redactor.learnRelease(newest.decoded.release);
 		}
 	}
@@ -238,10 +259,10 @@ const printReleases = (
 ): void => {
 	const statuses = flags.isSet('all') ? [] : statusFilters.filter(status => flags.isSet(status));
 	const rows = allRows.filter(
-		({status, fluxProblem}) =>
+		({status, gitOpsProblem}) =>
 			statuses.length === 0 ||
 			statuses.includes(
-				status?.replace(/^pending-.*/u, 'pending') ?? (fluxProblem === undefined ? '' : 'failed'),
+				status?.replace(/^pending-.*/u, 'pending') ?? (gitOpsProblem === undefined ? '' : 'failed'),
 			),
 	);
 	const names = flags.isSet('short') ? rows.map(({name}) => output.name(name)) : null;
@@ -297,10 +318,10 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 
 	const getStatus = createStatusLookup(health, time ?? clock.now());
 	const allRows = sortByUrgency(
-		[...result.value.rows, ...listFluxOnlyRows(result.value.rows, health?.flux)].map(row => ({
-			...row,
-			...getStatus(row),
-		})),
+		[
+			...result.value.rows,
+			...listRowsWithoutRecords(result.value.rows, health?.flux, health?.index.applications.items),
+		].map(row => ({...row, ...getStatus(row)})),
 		{now: time, nowIsFloor: isLowerBound, staleAfter},
 	);
 	learnQuotedReleases(session, allRows);
@@ -320,24 +341,18 @@ const runList = async (context: CommandContext): Promise<ExitCode> => {
 	if (health !== null) {
 		const isChecked = scope.check || result.value.rows.length <= maxReleasesToCheck;
 		printHealthWarnings(health, allRows, isChecked, output);
-		if (allRows.length === 0) {
-			const applications = await findArgoApplications(session, scope.namespace ?? narrowedTo, signal);
-			if (applications.length > 0) {
-				output.remark(output.line(describeArgoApplications(applications)));
-			}
-		}
 	}
 
 	return 0;
 };
 
 const printHealthWarnings = (
-	{index, flux}: ListStatus,
+	status: ListStatus,
 	rows: readonly RowWithHealth[],
 	isChecked: boolean,
 	output: Output,
 ): void => {
-	const errors = [...(rows.length === 0 ? [] : index.readErrors), ...listFluxReadErrors(flux, rows)];
+	const errors = [...status.index.readErrors, ...listGitOpsReadErrors(status, rows)];
 	const messages = new Set(errors.map(({message}) => message));
 	if (messages.size > 0) {
 		output.remark(output.text(['Health is incomplete. Pass --no-health to skip it.', ...messages].join('\n')));

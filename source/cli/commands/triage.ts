@@ -12,7 +12,7 @@ import {safeLiteral, safeText, splitSafeLines} from '../../shared/safe-text.ts';
 import type {TriagedRelease} from '../../triage/pipeline.ts';
 import {triageAndWatchLock} from '../../triage/watch-lock.ts';
 import {hasPods, type TriageTarget} from '../../triage/target/resolve.ts';
-import {describeTarget, findManager, triageResource} from '../../triage/target/workload.ts';
+import {describeTarget, findManager, toStandInQuery} from '../../triage/target/workload.ts';
 import type {LogFacts, Triage} from '../../triage/types.ts';
 import {unwrap} from '../command-error.ts';
 import type {Command, CommandContext} from '../command.ts';
@@ -37,8 +37,8 @@ export const triage: Command = {
 	notes: [
 		'Never changes the cluster. Suggested commands include the context and namespace, ready to paste. ' +
 			'Exits 3 if the release needs attention.',
-		'A pod, even a replaced one, another resource or an Ingress host leads to its release. ' +
-			'A workload that Helm does not manage is diagnosed by itself.',
+		'A pod, even a replaced one, another resource or a host leads to its release. ' +
+			'An Argo CD application, or any workload that Helm does not manage, is diagnosed from its live resources.',
 		'With --log it also diagnoses failures that leave no release record: ' +
 			'ownership conflicts, a name in use, rejected flags or the wrong namespace.',
 	],
@@ -87,7 +87,6 @@ const needsAttention = ({findings}: Triage): boolean => findings.some(({severity
 type Diagnosis = {
 	readonly result: Triage;
 	readonly target: TriageTarget | null;
-	readonly isRelease: boolean;
 	/** The first evaluation, if its headline and evidence are on the screen already. */
 	readonly printed?: Triage | undefined;
 };
@@ -118,7 +117,7 @@ const diagnose = async (
 	const {target, found, denial} = unwrap(
 		await readReleaseOrOwner(session, release, context, async named => {
 			const {namespace, name} = named;
-			const query = {namespace, name, live: true, log, watchFor: session.watchFor ?? 0};
+			const query = {namespace, name, live: true, findsApplication: true, log, watchFor: session.watchFor ?? 0};
 			// The diagnosis of a resource's release may give way to that of the resource.
 			return output.drain(
 				isWatched && release.ok && named === release.value
@@ -127,7 +126,7 @@ const diagnose = async (
 			);
 		}),
 	);
-	const ofRelease = found && {result: found.triage, target, isRelease: true, printed};
+	const ofRelease = found && {result: found.triage, target, printed};
 	const workload = target?.objects.findLast(object => hasPods(object));
 	const isDiagnosed = found?.triage.workloads.some(
 		({kind, name}) => kind === workload?.['kind'] && name === getName(workload),
@@ -137,13 +136,14 @@ const diagnose = async (
 	}
 
 	// A healthy release says nothing about a workload that is not in its manifest, such as an operator's.
-	const own = await output.finish(triageResource(session, workload ?? target!.objects[0]!, signal, target?.members));
+	const query = await toStandInQuery(session, target!, signal);
+	const {triage: own} = await output.finish(diagnoseRelease(session, {...query, live: true}, signal));
 	// Working pods say nothing about a release whose records may show a lock or a failure.
 	if (denial !== undefined && !needsAttention(own)) {
 		return unwrap({ok: false, problem: denial});
 	}
 
-	return ofRelease !== null && !needsAttention(own) ? ofRelease : {result: own, target, isRelease: false};
+	return ofRelease !== null && !needsAttention(own) ? ofRelease : {result: own, target};
 };
 
 const serializeTarget = (target: TriageTarget | null, output: Output): SafeJson =>
@@ -157,33 +157,23 @@ const serializeTarget = (target: TriageTarget | null, output: Output): SafeJson 
 		output.name,
 	);
 
-const formatResourceVerdict = ({release, live, unproven, unknown}: Triage): string =>
-	[
-		live !== null && live.ready === live.objects
-			? `${release.name} is ready. No problem was found in what was checked.`
-			: `No cause was found, but ${release.name} is not known to be ready.`,
-		...unproven,
-		...unknown.map(({what}) => `Not checked: ${what}`),
-	].join('\n');
-
 const printDiagnosis = (
-	{result, target, isRelease, printed}: Diagnosis,
+	{result, target, printed}: Diagnosis,
 	notes: TeamNotes,
 	{output, flags, format}: CommandContext,
 ): void => {
 	if (format === 'json') {
 		output.json({
 			...serializeTriage(result, output, notes),
-			...(!isRelease && {release: null, target: null}),
+			...(result.release.standIn && {target: null}),
+			...(result.release.standIn && target !== null && {release: null}),
 			resolved: serializeTarget(target, output),
 		});
 		return;
 	}
 
 	const preface = target === null ? [] : [...splitSafeLines(output.text(describeTarget(target))), safeLiteral('')];
-	if (!isRelease && !needsAttention(result)) {
-		output.print(joinLines([...preface, output.text(formatResourceVerdict(result))]));
-	} else if (flags.isSet('full')) {
+	if (flags.isSet('full')) {
 		output.print(joinLines([...preface, formatTriage(result, output, notes)]));
 	} else if (printed === undefined) {
 		output.print(formatTriageSummary(result, {output, notes, preface}));

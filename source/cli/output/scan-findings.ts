@@ -15,15 +15,12 @@ const maxNamedReleases = 3;
 const severityTones = {critical: 'bad', warning: 'attention', info: 'strong'} as const;
 
 function formatTotals(scans: readonly ClusterScan[]): string {
-	const releases = formatCount(
-		scans.reduce((sum, scan) => sum + scan.releases, 0),
-		'release',
-	);
+	const releases = countScanned(scans);
 	const findings = scans.flatMap(scan => scan.findings);
 	const counts = severitiesDescending.map(
 		level => `${findings.filter(({severity}) => severity === level).length} ${level}`,
 	);
-	const reached = scans.filter(scan => scan.releases > 0 || scan.errors.length === 0).length;
+	const reached = scans.filter(scan => scan.states.length > 0 || scan.errors.length === 0).length;
 	const location = scans.length === 1 ? (scans[0]!.context ?? 'the input') : `${reached} of ${scans.length} contexts`;
 	const none = listGapSections(scans).length === 0 ? 'No findings' : 'No findings in what could be checked';
 	return `Scanned ${releases} in ${location}. ${findings.length === 0 ? none : `Findings: ${counts.join(', ')}`}.`;
@@ -141,4 +138,12 @@ export function formatScanMarkdown(scans: readonly ClusterScan[], output: Output
 	}
 
 	return page.toText();
+}
+
+export function countScanned(scans: readonly ClusterScan[]): string {
+	const count = (key: 'releases' | 'applications'): number => scans.reduce((sum, scan) => sum + scan[key], 0);
+	const releases = formatCount(count('releases'), 'release');
+	return count('applications') === 0
+		? releases
+		: `${releases} and ${formatCount(count('applications'), 'Argo CD application')}`;
 }

@@ -5,11 +5,10 @@ import type {ClusterScan, ScanFinding, ScanOptions, ScanState} from '../../scan/
 import {formatReleaseName} from '../../scan/shared-reads.ts';
 import {limitItems} from '../../diff/condense.ts';
 import {compact} from '../../shared/compact.ts';
-import {formatCount} from '../../shared/format.ts';
 import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {joinBlocks, wrapLine} from './layout.ts';
 import type {Output} from './output.ts';
-import {formatSubject, listGaps, wrapItem} from './scan-findings.ts';
+import {formatSubject, listGaps, wrapItem, countScanned} from './scan-findings.ts';
 import {createTableCell, formatTerminalTable, formatTimeCell} from './table.ts';
 
 type Row = ScanState & Pick<ClusterScan, 'context' | 'time'> & {readonly findings: readonly ScanFinding[]};
@@ -21,7 +20,8 @@ function listRows({context, time, states, findings}: ClusterScan): readonly Row[
 	return states.map(state => ({...state, context, time, findings: byRelease.get(formatReleaseName(state)) ?? []}));
 }
 
-function summarizeScan({context, releases, states, errors}: ClusterScan): string {
+function summarizeScan(scan: ClusterScan): string {
+	const {context, states, errors} = scan;
 	const hasProblems = states.some(({state}) => needsAttention(state));
 	const counts = stateNames
 		.filter(name => !hasProblems || name !== 'working')
@@ -29,7 +29,7 @@ function summarizeScan({context, releases, states, errors}: ClusterScan): string
 			const count = states.filter(({state}) => state === name).length;
 			return count > 0 && `${count} ${formatStateName(name)}`;
 		});
-	const parts = releases === 0 && errors.length > 0 ? ['not scanned'] : [formatCount(releases, 'release'), ...counts];
+	const parts = states.length === 0 && errors.length > 0 ? ['not scanned'] : [countScanned([scan]), ...counts];
 	return `${context ?? 'input'}: ${compact(parts).join(', ')}`;
 }
 
@@ -54,7 +54,11 @@ const formatRows = (rows: readonly Row[], scans: readonly ClusterScan[], output:
 						stateStyles[state].tone === 'bad' ? 'bad' : 'attention',
 					),
 			},
-			{title: 'RELEASE', cell: row => output.line(formatSubject(row, scans))},
+			{
+				title: 'RELEASE',
+				cell: row =>
+					output.line(formatSubject(row, scans) + (row.manager === undefined ? '' : ` (${row.manager})`)),
+			},
 			{
 				title: 'SINCE',
 				cell: ({since, time}) =>
@@ -75,6 +79,16 @@ const listApiRemovals = (scans: readonly ClusterScan[]): readonly string[] =>
 		findings.filter(({rule}) => rule === 'removed-api').map(item => `${formatSubject(item, scans)}: ${item.title}`),
 	);
 
+/** A Helm release takes precedence over an application of the same name. */
+function formatTriageArgument(row: Row, scans: readonly ClusterScan[]): string {
+	const name = formatReleaseName(row);
+	const namesakes = scans
+		.filter(({context}) => context === row.context)
+		.flatMap(({states}) => states)
+		.filter(other => formatReleaseName(other) === name);
+	return row.manager !== undefined && namesakes.length > 1 ? `application.argoproj.io/${row.name}` : name;
+}
+
 export function formatScanTable(
 	scans: readonly ClusterScan[],
 	output: Output,
@@ -89,7 +103,7 @@ export function formatScanTable(
 		'Removed APIs': kubeMinor === null ? [] : listApiRemovals(scans),
 		'Not scanned': notScanned,
 		'Not checked': compact([
-			!sampleLogs && scans.some(({releases}) => releases > 0) && 'the logs of ready pods (add --logs)',
+			!sampleLogs && scans.some(({states}) => states.length > 0) && 'the logs of ready pods (add --logs)',
 			...limitItems(notChecked, maxListedGaps),
 		]),
 	});
@@ -106,7 +120,7 @@ export function formatScanTable(
 			hasMore && safeLiteral('Use -o wide to show every finding.'),
 			worst !== undefined &&
 				output.command(
-					`Next: ${quoteCommand(['helm-triage', 'triage', formatReleaseName(worst), ...context])}`,
+					`Next: ${quoteCommand(['helm-triage', 'triage', formatTriageArgument(worst, scans), ...context])}`,
 				),
 		]),
 	);

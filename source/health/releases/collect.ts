@@ -6,16 +6,23 @@
  * Table row is that of a healthy one: READY 1/1, UP-TO-DATE 1, AVAILABLE 1.
  */
 import {isDeepStrictEqual} from 'node:util';
+import {
+	applicationKind,
+	defaultArgoNamespace,
+	parseApplication,
+	type ApplicationSummary,
+} from '../../gitops/application.ts';
 import {buildListQuery} from '../../kubernetes/selectors.ts';
 import type {CollectionQuery, CollectionSnapshot} from '../../kubernetes/watch.ts';
 import {createChangeFeed, getWorstStatus, runReflector, type WatchStatus} from '../../session/reflector.ts';
 import type {Session} from '../../session/types.ts';
 import {compareText} from '../../shared/format.ts';
-import {getStringMapField, isApiObject, type ApiObject} from '../../shared/json.ts';
+import {getStringMapField, isApiObject, type ApiObject, type Mapping} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {scaleUpEventSelector} from '../events.ts';
 import {isCustomResource} from '../owned-pods.ts';
+import {joinApplications} from './applications.ts';
 import {buildHealthIndex, hasGracePeriod, type HealthFacts, type HealthIndex, type SummaryList} from './evaluate.ts';
 import {
 	summarizeEvent,
@@ -39,7 +46,8 @@ const getWorkloadSources = (
 		query: {
 			served: {apiVersion, kind, plural: `${kind.toLowerCase()}s`, namespaced: true},
 			namespace,
-			labelSelector: 'app.kubernetes.io/managed-by=Helm',
+			// Argo CD tracks resources by an annotation, which no selector can match.
+			labelSelector: kind === 'Job' ? 'app.kubernetes.io/managed-by=Helm' : '',
 			...(isCustomResource({apiVersion}) && {isOptional: true}),
 		},
 		// In saved files, every change counts as recent.
@@ -134,35 +142,82 @@ const listSource = async <T>(
 
 type SourceReader = <T extends ResourceSummary>(source: Source<T>) => Promise<SummaryList<T>>;
 
+/** An Application can be in any namespace. */
+async function readApplications({redactor}: Session, read: SourceReader): Promise<SummaryList<ApplicationSummary>> {
+	const parse = (object: ApiObject): ApplicationSummary => {
+		const application = parseApplication(object);
+		// An error message can quote the Application's values.
+		if (application.errors.length > 0) {
+			redactor.learnJson(object as Mapping);
+		}
+
+		return application;
+	};
+
+	const query = {served: applicationKind, namespace: null, labelSelector: '', isOptional: true};
+	const all = await read({query, parse});
+	return all.problem?.code === 'forbidden' ? read({query: {...query, namespace: defaultArgoNamespace}, parse}) : all;
+}
+
+const readWorkloads = async (
+	session: Session,
+	namespace: string | null,
+	read: SourceReader,
+	sources = getWorkloadSources(session, namespace),
+): Promise<Pick<HealthFacts, 'workloads' | 'applications'>> => {
+	const [lists, statuses] = await Promise.all([Promise.all(sources.map(read)), readApplications(session, read)]);
+	// A cluster without an optional kind also denies the request for it.
+	const workloads = lists.filter(({problem}, index) => problem === null || !sources[index]!.query.isOptional);
+	const items = joinApplications(
+		workloads.flatMap(list => list.items),
+		statuses.items,
+		namespace,
+	);
+	return {workloads, applications: {...statuses, items}};
+};
+
 const readHealthFacts = async (
 	session: Session,
 	namespace: string | null,
 	read: SourceReader,
 ): Promise<HealthFacts> => {
-	const sources = getWorkloadSources(session, namespace);
-	const lists = await Promise.all(sources.map(read));
-	// A cluster without an optional kind also denies the request for it.
-	const workloads = lists.filter(({problem}, index) => problem === null || !sources[index]!.query.isOptional);
+	const {workloads, applications} = await readWorkloads(session, namespace, read);
 	const [pods, events] = await Promise.all([
 		Promise.all(getPodSources(workloads, namespace).map(read)),
 		Promise.all(getEventSources(workloads).map(read)),
 	]);
-	return {workloads, pods, events, isPartial: session.backend === 'folder' && namespace === null};
+	return {workloads, applications, pods, events, isPartial: session.backend === 'folder' && namespace === null};
 };
+
+const createListReader =
+	(session: Session, signal: AbortSignal): SourceReader =>
+	async source => {
+		const {kind} = source.query.served;
+		const listed = await listSource(session, source, signal);
+		return listed.ok
+			? {kind, items: listed.value.items, problem: null}
+			: {kind, items: [], problem: listed.problem};
+	};
 
 /** A failed list is part of the result. A null namespace means all namespaces. */
 export const collectHealthFacts = async (
 	session: Session,
 	namespace: string | null,
 	signal: AbortSignal,
-): Promise<HealthFacts> =>
-	readHealthFacts(session, namespace, async source => {
-		const {kind} = source.query.served;
-		const listed = await listSource(session, source, signal);
-		return listed.ok
-			? {kind, items: listed.value.items, problem: null}
-			: {kind, items: [], problem: listed.problem};
-	});
+): Promise<HealthFacts> => readHealthFacts(session, namespace, createListReader(session, signal));
+
+/** The same without Jobs, pods and events. */
+export const collectApplications = async (
+	session: Session,
+	namespace: string | null,
+	signal: AbortSignal,
+): ReturnType<typeof readWorkloads> =>
+	readWorkloads(
+		session,
+		namespace,
+		createListReader(session, signal),
+		getWorkloadSources(session, namespace).filter(({query}) => query.served.kind !== 'Job'),
+	);
 
 type Informer<T> = {
 	/** Waits for the first list. */

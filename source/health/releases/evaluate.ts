@@ -5,6 +5,7 @@ import {labelSelectorMatches} from '../../kubernetes/selectors.ts';
 import {splitManifest} from '../../manifest/split.ts';
 import type {ManifestDocument} from '../../manifest/types.ts';
 import type {ReleaseRecord, ReleaseRow} from '../../release/history/types.ts';
+import {compact} from '../../shared/compact.ts';
 import {isApiObject} from '../../shared/json.ts';
 import type {AppError} from '../../shared/result.ts';
 import {getPodSeverity, readinessGracePeriodMs} from '../containers.ts';
@@ -12,6 +13,7 @@ import {indexWarnings} from '../events.ts';
 import {applyEvictions, getEndTime, isStoppedByNode} from '../evictions.ts';
 import {isBatchKind, isWorkloadFailure, toEventTarget} from '../owned-pods.ts';
 import {evaluatePod, type EvaluatedPod} from '../pods.ts';
+import {getApplicationKey, type ListedApplication} from './applications.ts';
 import type {EventSummary, PodSummary, WorkloadSummary} from './summaries.ts';
 
 /** Worst first. `none` means that the release has no Deployment, StatefulSet or DaemonSet. */
@@ -39,6 +41,7 @@ export type ReleaseHealth = {
 
 export type HealthIndex = {
 	readonly releases: ReadonlyMap<string, ReleaseHealth>;
+	readonly applications: SummaryList<ListedApplication>;
 	/** The health of a release for which no workload was found. */
 	readonly fallback: ReleaseHealth;
 	/** `NAMESPACE/NAME` of all workloads, for each kind that was listed completely. */
@@ -126,6 +129,7 @@ export type SummaryList<T> = {readonly kind: string; readonly items: readonly T[
 
 export type HealthFacts = {
 	readonly workloads: ReadonlyArray<SummaryList<WorkloadSummary>>;
+	readonly applications: SummaryList<ListedApplication>;
 	readonly pods: ReadonlyArray<SummaryList<PodSummary>>;
 	readonly events: ReadonlyArray<SummaryList<EventSummary>>;
 	/** Saved files may have the workloads of only some namespaces. */
@@ -139,11 +143,14 @@ export const hasGracePeriod = ({workloads, pods}: HealthFacts, now: number): boo
 	) || pods.some(({items}) => items.length > 0);
 
 /** `not-found` only means that offline input has no resources of a kind. */
-const listReadErrors = (lists: ReadonlyArray<SummaryList<unknown>>): readonly AppError[] =>
+export const listReadErrors = (lists: ReadonlyArray<SummaryList<unknown>>): readonly AppError[] =>
 	lists.flatMap(({problem}) => (problem === null || problem.code === 'not-found' ? [] : [problem]));
 
 /** If a kind of workload could not be listed, problems are still reported but no release counts as ready. */
-export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFacts, now: number): HealthIndex => {
+export const buildHealthIndex = (
+	{workloads, applications, pods, events, isPartial}: HealthFacts,
+	now: number,
+): HealthIndex => {
 	const podsByNamespace = Map.groupBy(
 		pods.flatMap(({items}) => items),
 		({namespace}) => namespace,
@@ -151,8 +158,9 @@ export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFac
 	const findWarnings = indexWarnings(events.flatMap(({items}) => items).toSorted((a, b) => b.at - a.at));
 	const releases = new Map<string, ReleaseHealth>();
 	for (const workload of workloads.flatMap(({items}) => items)) {
-		const {kind, namespace, name, release, selector, ready, desired} = workload;
-		if (release === null) {
+		const {kind, namespace, name, release, application, selector, ready, desired} = workload;
+		const owners = compact([release, application && getApplicationKey(namespace, application.name)]);
+		if (owners.length === 0) {
 			continue;
 		}
 
@@ -182,8 +190,10 @@ export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFac
 			workloads: [name],
 			isVerified: false,
 		};
-		const others = releases.get(release);
-		releases.set(release, others === undefined ? health : combineHealth(others, health));
+		for (const owner of owners) {
+			const others = releases.get(owner);
+			releases.set(owner, others === undefined ? health : combineHealth(others, health));
+		}
 	}
 
 	const rollouts = workloads.filter(({kind}) => !isBatchKind(kind));
@@ -197,6 +207,7 @@ export const buildHealthIndex = ({workloads, pods, events, isPartial}: HealthFac
 	const complete = rollouts.filter(({problem}) => problem === null && !isPartial);
 	return {
 		releases,
+		applications,
 		fallback: rollouts.every(({problem}) => problem === null) ? noWorkloads : unknownHealth,
 		existing: new Map(
 			complete.map(({kind, items}) => [kind, new Set(items.map(item => `${item.namespace}/${item.name}`))]),

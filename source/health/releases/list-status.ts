@@ -14,6 +14,12 @@ const needsAllNamespaces = ({helmReleases, isClusterWide}: FluxListing, namespac
 	isClusterWide &&
 	helmReleases.some(({targetNamespace, isRemote}) => targetNamespace !== namespace && !isRemote);
 
+/** Workloads that were read from all namespaces for Flux's sake must not add the applications of those namespaces. */
+function limitApplications<T extends Pick<HealthFacts, 'applications'>>(read: T, namespace: string | null): T {
+	const items = read.applications.items.filter(item => [null, item.namespace].includes(namespace));
+	return {...read, applications: {...read.applications, items}};
+}
+
 export async function collectListFacts(
 	session: Session,
 	namespace: string | null,
@@ -24,7 +30,11 @@ export async function collectListFacts(
 		listFlux(session, namespace, signal),
 	]);
 	return needsAllNamespaces(flux, namespace)
-		? {flux, workloadNamespace: null, facts: await collectHealthFacts(session, null, signal)}
+		? {
+				flux,
+				workloadNamespace: null,
+				facts: limitApplications(await collectHealthFacts(session, null, signal), namespace),
+			}
 		: {flux, workloadNamespace: namespace, facts};
 }
 
@@ -54,7 +64,7 @@ export async function* watchListStatus(
 		if ('helmReleases' in value) {
 			flux = value;
 		} else if ('value' in value) {
-			health = value.value;
+			health = {...value.value, index: limitApplications(value.value.index, input.namespace)};
 		}
 
 		if (flux !== undefined && needsAllNamespaces(flux, workloadNamespace)) {

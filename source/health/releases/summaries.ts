@@ -1,4 +1,5 @@
 /** Reduces workloads and pods to what the release list needs, so that a whole cluster fits in memory. */
+import {findTrackingApplication, type ApplicationName} from '../../gitops/application.ts';
 import {isOwnedByKind} from '../../graph/owners.ts';
 import {
 	getAnnotations,
@@ -35,6 +36,7 @@ export type WorkloadSummary = ResourceSummary & {
 	readonly kind: string;
 	/** `NAMESPACE/NAME` from Helm's ownership annotations, if it has them. */
 	readonly release: string | null;
+	readonly application: ApplicationName | null;
 	readonly ready: number;
 	readonly desired: number;
 	readonly status: HealthStatus;
@@ -126,7 +128,18 @@ function getRolloutState(object: ApiObject, kind: string, changedAt: number, now
 	};
 }
 
-export function summarizeWorkload(object: ApiObject, kind: string, now: number): WorkloadSummary {
+/** Returns null if neither Helm nor Argo CD deployed it. */
+export function summarizeWorkload(object: ApiObject, kind: string, now: number): WorkloadSummary | null {
+	// The Jobs of an application are mostly hooks, which outlast the sync that ran them.
+	const application = kind === 'Job' ? null : findTrackingApplication(object);
+	if (
+		application === null &&
+		getLabels(object)['app.kubernetes.io/managed-by'] !== 'Helm' &&
+		!('meta.helm.sh/release-name' in getAnnotations(object))
+	) {
+		return null;
+	}
+
 	const resource = summarizeResource(object);
 	const annotations = getAnnotations(object);
 	const name = 'helm.sh/hook' in annotations ? undefined : annotations['meta.helm.sh/release-name'];
@@ -145,7 +158,8 @@ export function summarizeWorkload(object: ApiObject, kind: string, now: number):
 			name === undefined
 				? null
 				: `${annotations['meta.helm.sh/release-namespace'] ?? resource.namespace}/${name}`,
-		selector: name === undefined ? null : selector,
+		application,
+		selector: name === undefined && application === null ? null : selector,
 		changedAt,
 		settledAt: getSettleTime(object),
 	};

@@ -106,12 +106,12 @@ const informationalErrorCodes = new Set(['helm2']);
  * `uninstalling`, since its last change). If its age is unknown, it counts as broken.
  */
 export const getReleaseUrgency = (row: ReleaseSummary, clock: LockClock): Urgency => {
-	if (row.fluxProblem !== undefined || row.errors.some(({code}) => !informationalErrorCodes.has(code))) {
+	if (row.gitOpsProblem !== undefined || row.errors.some(({code}) => !informationalErrorCodes.has(code))) {
 		return 'broken';
 	}
 
 	if (row.newest === null && row.status === null) {
-		return 'running';
+		return row.standIn ? 'fine' : 'running';
 	}
 
 	if (isPending(row.status) || row.status === 'uninstalling') {
@@ -261,7 +261,9 @@ export const getReleaseRowKey = ({
 	namespace,
 	name,
 	driver,
-}: Pick<ReleaseRow, 'namespace' | 'name' | 'driver'>): string => `${driver}/${namespace ?? ''}/${name}`;
+	standIn,
+}: Pick<ReleaseRow, 'namespace' | 'name' | 'driver' | 'standIn'>): string =>
+	`${standIn?.type ?? driver}/${namespace ?? ''}/${name}`;
 
 /** Without the current time, every pending release is treated as needing attention. */
 const unknownClock: LockClock = {now: null, nowIsFloor: true, staleAfter: 0};

@@ -1,4 +1,5 @@
 import type {StorageDriver, StoredObject} from '../../kubernetes/object-metadata.ts';
+import type {ObjectName} from '../../kubernetes/resource-name.ts';
 import type {DecodedRecord, DecodeError, RecordMismatch} from '../record/types.ts';
 
 /** In lifecycle order (`pkg/release/status.go` in Helm 3, `pkg/release/common/status.go` in Helm 4). */
@@ -22,6 +23,11 @@ export type ReleaseRecord = {
 	readonly decoded: DecodedRecord | null;
 };
 
+/** What is read in place of release records: the resources of an Argo CD application, or the given ones. */
+export type StandIn =
+	| {readonly type: 'application'}
+	| {readonly type: 'resources'; readonly resources: readonly ObjectName[]};
+
 /** Identifies a release by the namespace of its records and the release name in their labels or object names. */
 export type ReleaseReference = {
 	readonly namespace: string | null;
@@ -30,6 +36,8 @@ export type ReleaseReference = {
 	readonly name: string;
 	readonly revision: number | null;
 	readonly driver: StorageDriver;
+	/** If set, the history has one made-up revision, which must not be shown or acted on. */
+	readonly standIn?: StandIn;
 };
 
 export type AnomalyCode =
@@ -126,9 +134,9 @@ export type ReleaseRow = Omit<ReleaseReference, 'targetNamespace'> &
 		readonly objects: readonly StoredObject[];
 	};
 
-/** A list row that can also stand for a Flux HelmRelease without records. */
+/** A list row that can also stand for a Flux HelmRelease or an Argo CD application without records. */
 export type ReleaseSummary = Omit<ReleaseRow, 'newest'> & {
 	readonly newest: ReleaseRecord | null;
-	/** Why its HelmRelease needs attention. */
-	readonly fluxProblem?: string | undefined;
+	/** Why its HelmRelease or Application needs attention. */
+	readonly gitOpsProblem?: string | undefined;
 };

@@ -172,6 +172,7 @@ export function describeEntry(facts: Facts, entry: TimelineEntry): EntryChanges 
 			return limit(describeRollout(facts, entry));
 		}
 
+		case 'sync':
 		case 'pod':
 		case 'node':
 		case 'certificate':

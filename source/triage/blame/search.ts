@@ -19,6 +19,7 @@ import {listFieldChanges, type SuspectChange, type ScopedSuspect} from '../evide
 import {chooseCandidate, getError, noBlame, weighEvidence, type Candidate} from './candidate.ts';
 import {blameEdits, listMergedEdits} from './edits.ts';
 import {describeEntry} from './entries.ts';
+import {blameRollouts} from './rollouts.ts';
 import {blameServer, listServerCandidates} from './servers.ts';
 import {findMigration, findUnfinishedMigration, servesOnlyOldVersion} from './migrations.ts';
 import {rankChanges, type RankedChange} from './rank.ts';
@@ -165,8 +166,10 @@ function findLatestChanges(facts: Facts, cause: Cause): Blame {
 		return {...noBlame, changes: cause.changes ?? []};
 	}
 
+	const suspects = listEditSuspects(facts, cause);
 	const candidates = [
-		blameEdits(facts, cause, listEditSuspects(facts, cause)),
+		blameEdits(facts, cause, suspects),
+		...blameRollouts(facts, cause, suspects),
 		searchRevisions(facts, cause),
 		...listServerCandidates(facts, cause),
 	];

@@ -140,7 +140,7 @@ export const usesServerSideApply = ({history}: Facts): boolean =>
  * any name, and that name would only hide who made it.
  */
 const getFieldManagerFlags = (facts: Facts): readonly string[] =>
-	usesServerSideApply(facts) ? [] : ['--field-manager=helm'];
+	usesServerSideApply(facts) || facts.release.standIn ? [] : ['--field-manager=helm'];
 
 const describeLaterConflict = (facts: Facts): string =>
 	usesServerSideApply(facts) ? ' An upgrade that sets another value will need --force-conflicts.' : '';
@@ -177,7 +177,7 @@ export const buildPatchFix = (
 	buildFix(
 		title,
 		buildPatchCommand(facts, resource, updates),
-		`Changes the live ${resource.kind}. Make sure that the chart and values agree before the next upgrade.` +
+		`Changes the live ${resource.kind}. Make sure that ${facts.release.standIn ? 'its source agrees before the next deploy' : 'the chart and values agree before the next upgrade'}.` +
 			describeLaterConflict(facts),
 		'Patch the field back to its current value.',
 	);

@@ -295,12 +295,13 @@ export const readRelatedClusterFacts = async (
 	log: LogFacts | null = null,
 ): Promise<RelatedClusterFacts> => {
 	const {cluster} = session;
-	if (cluster === null) {
+	if (cluster === null || history.release.standIn !== undefined) {
 		return {
 			ownership: notRequested,
 			apis: notRequested,
 			permissions: notRequested,
-			clusterContext: notRequested,
+			clusterContext:
+				cluster === null ? notRequested : await readClusterContext(session, cluster, {history, log}, signal),
 			owners: [],
 		};
 	}

@@ -36,13 +36,16 @@ export const subjects: readonly Subject[] = [
 	pods,
 ];
 
+const recordSubjects: ReadonlySet<Subject> = new Set([locks, records, hooks, ownership, values, changes]);
+
 export function detectCauses(facts: Facts, search: ChangeSearch): readonly Cause[] {
 	const isUninstall = isUninstallStatus(getLastRevision(facts.history)?.status);
 	// Resources are expected to fail or disappear while their release or namespace is being removed.
 	const isBeingRemoved = isUninstall || getTerminatingNamespace(facts) !== null;
-	const detected = subjects.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts, search)));
+	const applicable = subjects.filter(subject => facts.release.standIn === undefined || !recordSubjects.has(subject));
+	const detected = applicable.flatMap(({detectors}) => detectors.flatMap(detect => detect(facts, search)));
 	const resourceCauses = detected.filter(({isReleaseState}) => !isReleaseState);
-	return [...subjects.flatMap(({trace}) => trace?.(facts, resourceCauses, search) ?? []), ...detected].filter(
+	return [...applicable.flatMap(({trace}) => trace?.(facts, resourceCauses, search) ?? []), ...detected].filter(
 		({isReleaseState = false, rule}) =>
 			!isBeingRemoved || isReleaseState || (rule === 'hook-failed' && isUninstall) || rule === 'gitops-failed',
 	);

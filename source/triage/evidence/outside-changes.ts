@@ -55,7 +55,7 @@ const getVersionNumber = (version: ApiObject): number =>
 export function listRollouts(
 	facts: Facts,
 	versions: readonly ApiObject[],
-	isWanted: (rollout: Omit<Rollout, 'changes'>) => boolean,
+	isWanted: (rollout: Pick<Rollout, 'time' | 'resource'>) => boolean,
 ): readonly Rollout[] {
 	const byOwner = Map.groupBy(versions, version => {
 		const owner = findOwner(version)?.to;
@@ -76,12 +76,17 @@ export function listRollouts(
 
 			const rollout = {time, resource: toReference(owner)};
 			const type = {group: 'apps', kind: owner.kind};
-			return isWanted(rollout)
-				? {
-						...rollout,
-						changes: [...compareValues(getTemplate(facts, previous!), getTemplate(facts, version), type)],
-					}
-				: [];
+			if (!isWanted(rollout)) {
+				return [];
+			}
+
+			const [before, after] = [getTemplate(facts, previous!), getTemplate(facts, version)];
+			return {
+				...rollout,
+				isCurrent: index === 0,
+				templates: {before, after},
+				changes: [...compareValues(before, after, type)],
+			};
 		});
 	});
 }

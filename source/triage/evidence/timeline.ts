@@ -1,4 +1,5 @@
 /** One list of what changed, whatever made the change. */
+import {findRolloutSync} from '../../gitops/syncs.ts';
 import {listBindings} from '../../graph/permissions.ts';
 import {getName, getTransitionTime, timeAt} from '../../kubernetes/fields.ts';
 import {findConditionWithStatus} from '../../kubernetes/object-fields.ts';
@@ -6,6 +7,7 @@ import type {ReleaseAddress} from '../../release/address.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {parseTimestamp} from '../../shared/time.ts';
 import {toReference} from '../causes/cause.ts';
+import {getSyncs} from '../facts/gitops.ts';
 import {getWorkloads, isSameResource} from '../facts/workloads.ts';
 import {isInManifest, listReleaseResources} from '../resources/lookup.ts';
 import {listRecentRevisions} from '../revisions.ts';
@@ -29,7 +31,7 @@ const maxReactionMs = 5000;
 const minRevisionSeconds = 15;
 
 function listReleaseEntries(facts: Facts, release: ReleaseAddress | null): ReadonlyArray<RevisionEntry | EditEntry> {
-	const revisions = listRecentRevisions(facts.history);
+	const revisions = facts.release.standIn ? [] : listRecentRevisions(facts.history);
 	const edits = Map.groupBy(listManualEdits(facts), ({blame}) => `${nameWriter(blame)} ${blame?.time}`);
 	return [
 		...revisions.map((revision, index): RevisionEntry => ({
@@ -81,7 +83,10 @@ function listOutsideObjects(facts: Facts): readonly ApiObject[] {
 }
 
 /** Whether a revision or an edit accounts for what happened to a workload. Hooks can delay a revision's rollout. */
-function isAccountedFor(entries: readonly TimelineEntry[], {time, resource}: Omit<Rollout, 'changes'>): boolean {
+function isAccountedFor(
+	entries: readonly TimelineEntry[],
+	{time, resource}: Pick<Rollout, 'time' | 'resource'>,
+): boolean {
 	return entries.some(entry => {
 		if (entry.source === 'revision') {
 			const duration = Math.max(entry.revision.revision.took ?? 0, minRevisionSeconds) * 1000;
@@ -108,13 +113,21 @@ function listOtherRollouts(facts: Facts, changes: readonly TimelineEntry[]): rea
 		...graph.list('ControllerRevision'),
 	];
 	// A pruned revision may have started an earlier rollout.
-	const oldest = Math.min(...changes.flatMap(({time, source}) => (source === 'revision' ? (time ?? []) : [])));
-	const isWanted = (rollout: Omit<Rollout, 'changes'>): boolean =>
+	const oldest = facts.release.standIn
+		? 0
+		: Math.min(...changes.flatMap(({time, source}) => (source === 'revision' ? (time ?? []) : [])));
+	const isWanted = (rollout: Pick<Rollout, 'time' | 'resource'>): boolean =>
 		rollout.time >=
 			Math.max((facts.now ?? 0) - maxOutsideAgeMs, isInManifest(facts, rollout.resource) ? oldest : 0) &&
 		workloads.some(workload => isSameResource(workload, rollout.resource)) &&
 		!isAccountedFor(changes, rollout);
-	return listRollouts(facts, versions, isWanted).map(rollout => ({...rollout, source: 'rollout'}));
+	const syncs = getSyncs(facts);
+	const rollouts = listRollouts(facts, versions, isWanted).map(rollout => {
+		const own = getWorkloads(facts).find(workload => isSameResource(workload, rollout.resource));
+		return {...rollout, source: 'rollout' as const, sync: own && findRolloutSync(syncs, own.live, rollout.time)};
+	});
+	const otherSyncs = syncs.filter(sync => rollouts.every(rollout => rollout.sync !== sync));
+	return [...rollouts, ...otherSyncs.map(sync => ({source: 'sync' as const, time: sync.startedAt, sync}))];
 }
 
 const maxRolloutMs = 10 * 60_000;
@@ -192,6 +205,19 @@ function listOccurrences(facts: Facts, changes: readonly TimelineEntry[]): reado
 	];
 }
 
+/** Without a release record, no revision accounts for what was created together with a workload. */
+function isFirstDeploy(facts: Facts, entry: TimelineEntry): boolean {
+	const isCreation = entry.source === 'pod' || (entry.source === 'write' && entry.isCreation);
+	return (
+		isCreation &&
+		facts.release.standIn !== undefined &&
+		getWorkloads(facts).some(
+			({live}) =>
+				Math.abs(entry.time - (timeAt(live, 'metadata.creationTimestamp') ?? 0)) <= minRevisionSeconds * 1000,
+		)
+	);
+}
+
 /** Newest first. An entry without a time, such as a deletion, comes first, because it is newer than the revision. */
 export const getTimeline = perFacts((facts): readonly TimelineEntry[] => {
 	const isRecent = ({time}: TimelineEntry): boolean => (time ?? Infinity) >= (facts.now ?? 0) - maxOutsideAgeMs;
@@ -209,8 +235,10 @@ export const getTimeline = perFacts((facts): readonly TimelineEntry[] => {
 		...listOccurrences(facts, changes),
 	];
 	return [
-		...changes.filter(entry => ('release' in entry && entry.release === null) || isRecent(entry)),
-		...others.filter(entry => isRecent(entry)),
+		...changes.filter(
+			entry => ('release' in entry && entry.release === null) || entry.source === 'sync' || isRecent(entry),
+		),
+		...others.filter(entry => isRecent(entry) && !isFirstDeploy(facts, entry)),
 	].toSorted((a, b) => getSortTime(b) - getSortTime(a));
 });
 

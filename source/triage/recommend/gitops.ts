@@ -19,13 +19,14 @@ import {
 	buildControllerCheck,
 	buildFluxOption,
 	buildGitOption,
-	buildRevertOption,
+	offerGitRevert,
 	offerManualSuspension,
 	offerRolloutUndo,
 	describeDriftCorrection,
 } from '../detect/gitops/options.ts';
 import {hasRecoveredSinceTimeout, offerResetAfterTimeout} from '../detect/gitops/remediation.ts';
 import {checkRedeployment, describeGitChange, listSpecChanges} from '../detect/gitops/spec-changes.ts';
+import {adviseWithoutRecords} from './stand-in.ts';
 
 const addPause = (option: Option, text: string): Option => ({
 	...option,
@@ -73,7 +74,8 @@ function adaptRollback(facts: Facts, flux: FluxFacts, cause: Cause, option: Opti
 	if (wouldRollbackMisplaceResources(facts.history, option.revision!)) {
 		return (
 			(option.risk === 'high' ? null : offerRolloutUndo(facts, flux, cause, option.revision!)) ??
-			buildRevertOption(facts, flux, changes)
+			offerGitRevert(facts, flux, changes)[0] ??
+			buildGitOption(flux, `Return to revision ${option.revision} in Git`, describeGitChange(flux, changes))
 		);
 	}
 
@@ -100,8 +102,9 @@ function adaptUpgrade(facts: Facts, flux: FluxFacts, cause: Cause, {title, reque
 	}
 
 	const changes = flux.helmRelease.state === 'ready' ? [] : listSpecChanges(facts, flux, null, cause.changes);
-	if (changes.length > 0) {
-		return buildRevertOption(facts, flux, changes);
+	const [revert] = offerGitRevert(facts, flux, changes);
+	if (revert !== undefined) {
+		return revert;
 	}
 
 	return buildGitOption(
@@ -166,7 +169,7 @@ function findFirstStep(facts: Facts, flux: FluxFacts, cause: Cause, preferred: O
 		cause.isReleaseState === true &&
 		failedStates.includes(cause.rule)
 	) {
-		return buildRevertOption(facts, flux, listSpecChanges(facts, flux));
+		return offerGitRevert(facts, flux, listSpecChanges(facts, flux))[0];
 	}
 
 	return preferred !== undefined && needsSuspension(preferred)
@@ -213,6 +216,10 @@ function adviseUnderFlux(facts: Facts, flux: FluxFacts, cause: Cause, advice: Ad
 export function adviseForOwners(facts: Facts, cause: Cause, advice: Advice): Advice {
 	if (cause.rule.startsWith('gitops-')) {
 		return advice;
+	}
+
+	if (facts.release.standIn !== undefined) {
+		return adviseWithoutRecords(facts, cause, advice);
 	}
 
 	const flux = facts.gitops?.flux;

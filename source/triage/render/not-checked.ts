@@ -65,6 +65,7 @@ const reportUnsavedResources = ({drift}: Pick<Facts, 'drift'>): readonly Uncheck
 /** Lists everything that was not checked, so that the user does not mistake missing data for health. */
 export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 	const {history, drift, health, permissions, helm, target} = facts;
+	const isRelease = history.release.standIn === undefined;
 	const cluster = facts.clusterContext.known ? facts.clusterContext.value : null;
 	return [
 		...(history.revisions.some(({record}) => (record.decoded?.helm2 ?? null) !== null)
@@ -84,7 +85,7 @@ export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 		...(facts.related?.readErrors ?? []),
 		...(facts.surroundings?.readErrors ?? []).filter(({verb}) => verb !== null),
 		...listUncheckedRunners(facts),
-		...reportIfUnknown(permissions, 'your permissions').map(item =>
+		...(isRelease ? reportIfUnknown(permissions, 'your permissions') : []).map(item =>
 			target === null ? {...item, isImplied: true as const} : item,
 		),
 		...listPermissionGaps(facts),
@@ -94,6 +95,6 @@ export const listUncheckedItems = (facts: Facts): readonly UncheckedItem[] => {
 		...reportIfReadFailed(cluster?.namespace, 'whether the namespace is being deleted'),
 		...reportIfReadFailed(cluster?.quotas, 'whether a quota is exhausted'),
 		...reportIfReadFailed(cluster?.webhooks, 'whether required admission webhooks are available'),
-		...(helm.known || target === null ? [] : reportIfUnknown(helm, 'the installed Helm version')),
+		...(helm.known || !isRelease || target === null ? [] : reportIfUnknown(helm, 'the installed Helm version')),
 	];
 };

@@ -1,4 +1,5 @@
 /** Gives each timeline entry its title and changes, and marks what is blamed and where the failure began. */
+import {formatSync} from '../../gitops/syncs.ts';
 import type {Hook} from '../../helm/types.ts';
 import {formatReleaseAddress} from '../../release/address.ts';
 import {getRollbackTarget} from '../../release/history/revisions.ts';
@@ -78,8 +79,9 @@ function formatTitle(entry: TimelineEntry): string {
 			return owner + entry.author;
 		}
 
+		case 'sync':
 		case 'rollout': {
-			return 'rollout';
+			return entry.sync === undefined ? 'rollout' : formatSync(entry.sync);
 		}
 
 		case 'pod': {

@@ -70,16 +70,17 @@ export function renderTriage(facts: Facts, diagnoses: readonly Diagnosis[], chec
 		},
 		recommended: first?.options.find(({id}) => id === first.recommended) ?? null,
 		target: refineRollbackTarget(recommendTarget(facts), first),
-		match: facts.drift.known
-			? facts.drift.value.scores.map(score => ({
-					...score,
-					images: score.images.map(image => ({
-						...image,
-						running: listRunningImages(facts, image.address, image.container),
-					})),
-					status: getRevisionByNumber(facts.history, score.revision)?.status ?? null,
-				}))
-			: [],
+		match:
+			facts.drift.known && facts.release.standIn === undefined
+				? facts.drift.value.scores.map(score => ({
+						...score,
+						images: score.images.map(image => ({
+							...image,
+							running: listRunningImages(facts, image.address, image.container),
+						})),
+						status: getRevisionByNumber(facts.history, score.revision)?.status ?? null,
+					}))
+				: [],
 		checked: subjects.flatMap(({listChecked}) => listChecked?.(facts) ?? []),
 		unknown: [...new Map(unknown.map(item => [item.what, item])).values()],
 	};

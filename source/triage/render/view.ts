@@ -1,4 +1,5 @@
 /** What the CLI and the terminal UI show of a diagnosis. They only lay it out. */
+import {formatCount} from '../../shared/format.ts';
 import type {Vocabulary} from '../../shared/vocabulary.ts';
 import {formatChange} from '../changes.ts';
 import {supportingRuleIds} from '../link/rank.ts';
@@ -10,12 +11,16 @@ type Section = {readonly label: string; readonly lines: readonly string[]};
 export const confidenceLabels = {certain: 'certain', likely: 'likely', 'cannot-tell': 'uncertain'} as const;
 
 /** Summarizes live state for the one-line output of a healthy release. Returns null if live resources were not read. */
-export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null => {
+export const formatLiveSummary = ({live, release}: Pick<Triage, 'live' | 'release'>): string | null => {
 	if (live === null || live.objects === 0) {
 		return null;
 	}
 
 	const {objects, ready, unread, differs, folded, added} = live;
+	if (release.standIn !== undefined) {
+		return `${ready} of ${formatCount(objects, 'resource')} ready${unread === 0 ? '' : `, ${unread} not read`}`;
+	}
+
 	const defaults = folded === 0 ? '' : ` (${folded} ${folded === 1 ? 'default' : 'defaults'} ignored)`;
 	return (
 		`${ready} of ${objects} ${objects === 1 ? 'resource' : 'resources'} ready, ` +
@@ -27,6 +32,10 @@ export const formatLiveSummary = ({live}: Pick<Triage, 'live'>): string | null =
 
 export function describeChecks(triage: Triage): string | null {
 	const summary = formatLiveSummary(triage);
+	if (summary === null && triage.release.standIn !== undefined) {
+		return triage.checked.join(', ');
+	}
+
 	const isUninstalled = triage.findings[0]?.row === 'uninstalled-kept';
 	return summary === null || isUninstalled ? null : [summary, ...triage.checked].join(', ');
 }

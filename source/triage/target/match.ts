@@ -4,6 +4,7 @@ import {listSelectedListeners} from '../../graph/reference-kinds.ts';
 import type {ResourceGraph} from '../../graph/types.ts';
 import {listAt, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getStringList} from '../../kubernetes/object-fields.ts';
+import {getApiGroup, getLiveObjectName, type KindVersion, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ApiObject, Mapping} from '../../shared/json.ts';
 
 export type NamedResource = {readonly kind: string; readonly name: string};
@@ -60,11 +61,19 @@ export const parseHost = (text: string): URL | null => {
 		: null;
 };
 
-type Route = {readonly object: Mapping; readonly host: string; readonly path: string; readonly service: string | null};
+type Route = {
+	readonly object: Mapping;
+	readonly host: string;
+	readonly path: string;
+	readonly service: ObjectName | null;
+};
 
-/** Names the Service of the first of these entries that sends traffic to one. */
-const findService = (route: Mapping, backends: readonly ApiObject[]): string | null =>
-	listEdges(route, 'backend').find(({source}) => backends.includes(source))?.to.name ?? null;
+/** Finds the Service of the first of these entries that sends traffic to one. */
+const findService = (route: Mapping, backends: readonly ApiObject[]): ObjectName | null =>
+	listEdges(route, 'backend').find(({source}) => backends.includes(source))?.to ?? null;
+
+/** Controllers accept regular expressions, of which only the literal start can be compared. */
+const getLiteralStart = (path: string | null): string => (path ?? '/').replace(/(?:\.\*|[([*?$]).*/u, '');
 
 const listIngressRoutes = (object: Mapping): readonly Route[] =>
 	listAt(object, 'spec.rules').flatMap(rule => {
@@ -72,14 +81,13 @@ const listIngressRoutes = (object: Mapping): readonly Route[] =>
 		return (paths.length > 0 ? paths : [{backend: objectAt(object, 'spec.defaultBackend')}]).map(entry => ({
 			object,
 			host: textAt(rule, 'host') ?? '',
-			// Controllers accept regular expressions, of which only the literal start can be compared.
-			path: (textAt(entry, 'path') ?? '/').replace(/(?:\.\*|[([*?$]).*/u, ''),
+			path: getLiteralStart(textAt(entry, 'path')),
 			service: findService(object, [objectAt(entry, 'backend.service')]),
 		}));
 	});
 
 /** A route without hostnames has those of the listeners that it attaches to. */
-function listGatewayRoutes(graph: ResourceGraph, object: Mapping): readonly Route[] {
+function listGatewayRoutes(object: Mapping, graph: ResourceGraph): readonly Route[] {
 	const own = getStringList(objectAt(object, 'spec'), 'hostnames');
 	const inherited = graph
 		.edgesFrom(object, 'gateway')
@@ -98,10 +106,53 @@ function listGatewayRoutes(graph: ResourceGraph, object: Mapping): readonly Rout
 	);
 }
 
-/** A wildcard stands for one label in an Ingress, and for one or more in the Gateway API. */
+/** A host such as `web` or `web.shop.svc.cluster.local` names a Service, which is looked up directly. */
+function listIstioRoutes(object: Mapping): readonly Route[] {
+	const hosts = getStringList(objectAt(object, 'spec'), 'hosts').filter(
+		host => host.includes('.') && !host.includes('.svc.'),
+	);
+	const rules = ['http', 'tls', 'tcp'].flatMap(protocol => listAt(object, `spec.${protocol}`));
+	return rules.flatMap(rule => {
+		const paths = listAt(rule, 'match').map(match =>
+			getLiteralStart(textAt(match, 'uri.prefix') ?? textAt(match, 'uri.exact') ?? textAt(match, 'uri.regex')),
+		);
+		const service = findService(object, listAt(rule, 'route'));
+		return hosts.flatMap(host => (paths.length > 0 ? paths : ['/']).map(path => ({object, host, path, service})));
+	});
+}
+
+/** With `spec.subdomain`, only the status of each router has the host. */
+function listOpenShiftRoutes(object: Mapping): readonly Route[] {
+	const hosts = [objectAt(object, 'spec'), ...listAt(object, 'status.ingress')].flatMap(
+		item => textAt(item, 'host') ?? [],
+	);
+	return Array.from(new Set(hosts), host => ({
+		object,
+		host: textAt(object, 'spec.wildcardPolicy') === 'Subdomain' ? host.replace(/^[^.]+/u, '*') : host,
+		path: textAt(object, 'spec.path') ?? '/',
+		service: listEdges(object, 'backend')[0]?.to ?? null,
+	}));
+}
+
+/** Knative and Gloo have kinds of the same names. */
+const routeReaders: Readonly<Record<string, typeof listGatewayRoutes>> = {
+	'networking.k8s.io/Ingress': listIngressRoutes,
+	'gateway.networking.k8s.io/HTTPRoute': listGatewayRoutes,
+	'gateway.networking.k8s.io/GRPCRoute': listGatewayRoutes,
+	'gateway.networking.k8s.io/TLSRoute': listGatewayRoutes,
+	'networking.istio.io/VirtualService': listIstioRoutes,
+	'route.openshift.io/Route': listOpenShiftRoutes,
+};
+
+const findRouteReader = ({apiVersion, kind}: KindVersion): typeof listGatewayRoutes | undefined =>
+	routeReaders[`${getApiGroup(apiVersion)}/${kind}`];
+
+export const isRouteKind = (type: KindVersion): boolean => findRouteReader(type) !== undefined;
+
+/** A wildcard stands for one label in an Ingress or Route, and for one or more in the Gateway API and Istio. */
 const matchesHost = ({object, host}: Route, hostname: string): boolean =>
 	host === hostname ||
-	(object['kind'] === 'Ingress'
+	(object['kind'] === 'Ingress' || object['kind'] === 'Route'
 		? host === hostname.replace(/^[^.]+/u, '*')
 		: host.startsWith('*.') && hostname.endsWith(host.slice(1)));
 
@@ -109,9 +160,7 @@ const matchesHost = ({object, host}: Route, hostname: string): boolean =>
 export const findRoutes = (objects: readonly Mapping[], {hostname, pathname}: URL): readonly Route[] => {
 	const graph = buildGraph(objects);
 	const routes = objects
-		.flatMap(object =>
-			object['kind'] === 'Ingress' ? listIngressRoutes(object) : listGatewayRoutes(graph, object),
-		)
+		.flatMap(object => findRouteReader(getLiveObjectName(object))?.(object, graph) ?? [])
 		.filter(route => matchesHost(route, hostname));
 	const getSpecificity = ({host}: Route): number => host.replace('*', '').length;
 	const best = Math.max(...routes.map(route => getSpecificity(route)));

@@ -14,7 +14,7 @@ import {isMapping, type Mapping} from '../../shared/json.ts';
 import {drainSteps} from '../../shared/progress.ts';
 import {fail, ok, type Result} from '../../shared/result.ts';
 import type {SessionOptions} from '../../shared/session-options.ts';
-import {findRoutes, isNamedAfter, listOwnerKinds, looksLikePodName, parseHost} from './match.ts';
+import {findRoutes, isNamedAfter, listOwnerKinds, looksLikePodName, parseHost, isRouteKind} from './match.ts';
 import {readDriftRelatedResources} from '../../drift/related-objects.ts';
 import {
 	unwrap,
@@ -175,7 +175,8 @@ const findAddress = async (
 
 /** A route and its backend can belong to different releases, and either may be at fault. */
 const findHost = async (search: Search, url: URL, namespace: string | null): Promise<readonly TriageTarget[]> => {
-	const objects = await listKinds(search, ['Ingress', 'HTTPRoute', 'GRPCRoute', 'TLSRoute'], namespace);
+	const kinds = search.kinds.filter(type => isRouteKind(type));
+	const objects = await listKinds({...search, kinds}, [...new Set(kinds.map(({kind}) => kind))], namespace);
 	const gateways = await Promise.all(
 		objects
 			.filter(object => getStringList(getSpec(object), 'hostnames').length === 0)
@@ -190,7 +191,7 @@ const findHost = async (search: Search, url: URL, namespace: string | null): Pro
 	const found = await Promise.all(
 		routes.map(async ({object, service}) => {
 			const route = await traceOwners(search, object);
-			const backends = service === null ? [] : await findService(search, route.path[0]!.namespace, service);
+			const backends = service === null ? [] : await findService(search, service.namespace, service.name);
 			const managed = [route, ...backends].filter(({release}) => release !== null);
 			return managed.length > 0 ? managed : [route];
 		}),
@@ -317,7 +318,8 @@ export const resolveTarget = async (
 		return ok(null);
 	}
 
-	const subject = form === 'host' ? `release, Ingress or HTTPRoute for ${text}` : `release or resource ${text}`;
+	const subject =
+		form === 'host' ? `release, Ingress, route or VirtualService for ${text}` : `release or resource ${text}`;
 	return search.errors.length > 0
 		? fail(error!.code, `Cannot look for a ${subject}: ${error!.message}`, error!.hint)
 		: failNotFound(

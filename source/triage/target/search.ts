@@ -3,6 +3,7 @@ import {commonChartKinds} from '../../drift/related-objects.ts';
 import {isTemplateClaim} from '../../graph/claims.ts';
 import {buildGraph, listEdges} from '../../graph/graph.ts';
 import {findOwner} from '../../graph/owners.ts';
+import {getNamespace} from '../../kubernetes/fields.ts';
 import {getLiveObjectName, type ObjectName} from '../../kubernetes/resource-name.ts';
 import type {ResolvableKind} from '../../manifest/address.ts';
 import {createCachedSession} from '../../session/cache.ts';
@@ -102,7 +103,7 @@ export async function readBackends(search: Search, start: Mapping): Promise<read
 		return [];
 	}
 
-	const graph = buildGraph(await listKinds(search, ['Pod', 'StatefulSet'], resource.namespace));
+	const graph = buildGraph(await listKinds(search, ['Pod', 'StatefulSet'], getNamespace(services[0] ?? start)));
 	// The claims of a StatefulSet outlive its pods.
 	const statefulSets = graph
 		.list('StatefulSet')

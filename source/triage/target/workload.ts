@@ -1,24 +1,12 @@
-/** Describes a resolved resource, and diagnoses a workload apart from any release. */
-import {Buffer} from 'node:buffer';
-import {releaseNameAnnotation, releaseNamespaceAnnotation} from '../../drift/desired.ts';
-import {buildGraph} from '../../graph/graph.ts';
-import {getAnnotations, getLabels, objectAt, getName, getNamespace, type Labels} from '../../kubernetes/fields.ts';
-import {parseFieldManagerEntries, parseStoredObject} from '../../kubernetes/object-metadata.ts';
+/** Describes a resolved resource, and selects what to diagnose if it has no readable release. */
+import {applicationKind, getListedNamespace, parseApplication} from '../../gitops/application.ts';
+import {getAnnotations, getLabels, objectAt} from '../../kubernetes/fields.ts';
+import {parseFieldManagerEntries} from '../../kubernetes/object-metadata.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
-import type {Cluster} from '../../kubernetes/types.ts';
-import {buildHistory} from '../../release/history/build.ts';
-import type {History} from '../../release/history/types.ts';
-import {decodeRecord} from '../../release/record/decode-record.ts';
-import {createCachedSession} from '../../session/cache.ts';
+import type {ReleaseQuery} from '../../session/find-release.ts';
 import type {Session} from '../../session/types.ts';
-import type {Mapping} from '../../shared/json.ts';
-import {forwardProgress, type AsyncTask} from '../../shared/progress.ts';
-import {ok} from '../../shared/result.ts';
-import {collectFactsForHistory} from '../pipeline.ts';
 import {formatResource} from '../causes/cause.ts';
-import {triage} from '../evaluate.ts';
-import {findToolMarkers, toolDisplayNames, toolTrackingKeys} from '../owners.ts';
-import type {Finding, Triage} from '../types.ts';
+import {findToolMarkers, toolDisplayNames} from '../owners.ts';
 import {formatName, hasPods, type TriageTarget} from './resolve.ts';
 import {readBackends, createSearch} from './search.ts';
 
@@ -61,126 +49,26 @@ export const describeTarget = (target: TriageTarget): string => {
 		: `${subject} has no Helm ownership metadata, and its owners could not all be checked: ${readError}`;
 };
 
-const standInName = 'unmanaged-resource';
-
-/** Detectors start from a manifest, so the resources are presented to them as a release. */
-const buildStandInHistory = (objects: readonly Mapping[], defaultNamespace: string): History => {
-	const [live] = objects;
-	const resource = getLiveObjectName(live);
-	const namespace = resource.namespace ?? defaultNamespace;
-	const name = standInName;
-	const manifest = objects
-		.map(({status: _status, ...fields}) =>
-			JSON.stringify({
-				...fields,
-				metadata: {name: getName(fields), namespace: getNamespace(fields) ?? undefined},
-			}),
-		)
-		.join('\n---\n');
-	const body = JSON.stringify({name, namespace, version: 1, info: {status: 'deployed'}, manifest});
-	const labels = {owner: 'helm', name, version: '1', status: 'deployed'};
-	const {creationTimestamp} = objectAt(live, 'metadata');
-	const metadata = {name: `sh.helm.release.v1.${name}.v1`, namespace, labels, creationTimestamp};
-	const object = parseStoredObject({metadata}, 'ConfigMap')!;
-	const decoded = decodeRecord(
-		{object, payload: Buffer.from(body).toString('base64'), raw: ''},
-		{maxBytes: Infinity},
-	);
-	return buildHistory({namespace, name, revision: null, driver: object.driver}, [{object, decoded}]);
-};
-
-const claimForStandIn = (live: Mapping, namespace: string | null): Mapping => {
-	const {ownerReferences: _owners, managedFields: _fields, ...metadata} = objectAt(live, 'metadata');
-	const withoutTools = (entries: Labels): Labels =>
-		Object.fromEntries(
-			Object.entries(entries).filter(([key]) => toolTrackingKeys.every(([tracked]) => tracked !== key)),
-		);
-	const labels = {...withoutTools(getLabels(live)), 'app.kubernetes.io/managed-by': 'Helm'};
-	const annotations = {
-		...withoutTools(getAnnotations(live)),
-		[releaseNameAnnotation]: standInName,
-		[releaseNamespaceAnnotation]: namespace,
-	};
-	return {...live, metadata: {...metadata, labels, annotations}};
-};
-
-/** Detectors skip resources that have another owner, so reads return these as the stand-in release's. */
-const withStandInOwner = (cluster: Cluster, objects: readonly Mapping[], namespace: string | null): Cluster => {
-	const owned = buildGraph(objects.map(live => claimForStandIn(live, namespace)));
-	return {
-		...cluster,
-		async read(targets, signal) {
-			const results = await cluster.read(targets, signal);
-			return targets.map((target, index) => {
-				const value = owned.find(target);
-				return value ? ok({found: 'here', value: value as Mapping}) : results[index]!;
-			});
-		},
-	};
-};
-
-/** Drops what refers to the stand-in release. Actions on another release, such as a failed database, still apply. */
-const withoutRelease = (finding: Finding, resource: string): Finding => {
-	const options = finding.options.filter(({id, request}) =>
-		request === undefined ? id !== 'upgrade' : request.release !== undefined,
-	);
-	return {
-		...finding,
-		...(finding.cause === undefined && {title: `${resource} is not ready.`, meaning: 'No cause was identified.'}),
-		changes: finding.upstream === undefined ? [] : (finding.changes ?? []),
-		evidence: finding.evidence.filter(({revision, kind}) => revision === null && kind !== 'match'),
-		options: options.map(option =>
-			option.command === null
-				? {
-						...option,
-						needs: [],
-						effect: `Make the change where ${resource} is defined.`,
-						undo: 'Revert that change.',
-					}
-				: option,
-		),
-		recommended: options.find(({id}) => id === finding.recommended)?.id ?? null,
-		avoid: [],
-	};
-};
-
-/** Runs the diagnosis of live resources on one of them and what is behind it, or on `members`. */
-export async function* triageResource(
+/** Selects the target's workload and what is behind it, the members of its release, or what an Application deploys. */
+export async function toStandInQuery(
 	session: Session,
-	live: Mapping,
+	{objects, members}: TriageTarget,
 	signal: AbortSignal,
-	members?: readonly Mapping[],
-): AsyncTask<Triage> {
-	const objects = members ?? [live, ...(await readBackends(await createSearch(session, signal), live))];
-	const history = buildStandInHistory(objects, session.location.namespace);
-	const listed = yield* forwardProgress(session.store.list(history.release, signal));
-	const {serverTime = null, serverTimeIsFloor = false} = listed.ok ? listed.value : {};
-	const loaded = {history, serverTime: serverTime ?? session.clock.now(), serverTimeIsFloor};
-	const query = {...history.release, live: true, sampleLogs: true};
-	const cluster = session.cluster && withStandInOwner(session.cluster, objects, history.release.namespace);
-	const read = yield* forwardProgress(
-		collectFactsForHistory(createCachedSession({...session, cluster}), loaded, query, signal),
-	);
-	if (!read.ok) {
-		return read;
+): Promise<ReleaseQuery> {
+	const live = objects.findLast(object => hasPods(object)) ?? objects[0]!;
+	const resource = getLiveObjectName(live);
+	if (resource.kind === applicationKind.kind && resource.apiVersion === applicationKind.apiVersion) {
+		return {
+			namespace: getListedNamespace(parseApplication(live)),
+			name: resource.name,
+			standIn: {type: 'application'},
+		};
 	}
 
-	const resource = formatResource(getLiveObjectName(live));
-	const diagnosis = triage(read.value.facts);
-	const findings = diagnosis.findings
-		.filter(({cause, row}) => cause !== undefined || row === 'not-ready')
-		.map(finding => withoutRelease(finding, resource));
-	return ok({
-		...diagnosis,
-		release: {...history.release, name: resource, revision: null},
-		findings,
-		evidence: {
-			...diagnosis.evidence,
-			timeline: diagnosis.evidence.timeline.filter(
-				({source, release}) => source !== 'revision' || release !== null,
-			),
-		},
-		recommended: findings[0]?.options.find(({id}) => id === findings[0]!.recommended) ?? null,
-		match: [],
-	});
+	const all = members ?? [live, ...(await readBackends(await createSearch(session, signal), live))];
+	// The first resource decides which Argo CD application's syncs are shown.
+	const resources = all
+		.toSorted((a, b) => Number(hasPods(b)) - Number(hasPods(a)))
+		.map(object => getLiveObjectName(object));
+	return {namespace: resource.namespace, name: formatResource(resource), standIn: {type: 'resources', resources}};
 }

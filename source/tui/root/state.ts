@@ -6,9 +6,10 @@ import {getSelectedRow} from '../screens/releases/rows.ts';
 import {getWatchStatus} from '../screens/releases/state.ts';
 import {getEffectMode, type EffectEvent, type EffectName, type ReleaseName} from '../state/effect.ts';
 import type {HelmState, ScreenContext, TerminalSize, UiSettings} from '../state/environment.ts';
-import type {FlashTone} from '../state/intent.ts';
+import {type FlashTone, toReleaseName} from '../state/intent.ts';
 import {bindPickers} from './pickers.ts';
 import {bindReleaseKeys, shareLogsKey} from './release-keys.ts';
+import {disableRecordKeys} from './stand-in-keys.ts';
 
 /** A screen on the navigation stack. Effect events are routed to it by `id`. */
 export type ScreenLayer = {readonly id: string; readonly state: ScreenState};
@@ -105,7 +106,7 @@ export const findActionLayer = (state: RootState): ScreenLayer | undefined =>
 export function getCurrentRelease(state: RootState): ReleaseName | null {
 	const {state: screen} = getTopScreen(state);
 	const release = screen.kind === 'releases' ? getSelectedRow(screen) : 'release' in screen ? screen.release : null;
-	return release && {namespace: release.namespace, name: release.name};
+	return release && toReleaseName(release);
 }
 
 function getGlobalBindings(state: RootState): readonly Binding[] {
@@ -163,7 +164,9 @@ export const getActiveBindings = (state: RootState): readonly Binding[] => {
 	// Local files are read-only too, but a rollback can still be previewed. The plan itself reports that it cannot run.
 	const isReadOnly = state.environment.readOnly && state.environment.backend !== 'folder';
 	const verbs = new Set(localBindings.map(({verb}) => verb));
-	return shareLogsKey([...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))]).map(binding =>
+	const bindings = shareLogsKey([...localBindings, ...globalBindings.filter(({verb}) => !verbs.has(verb))]);
+	const isStandIn = modal === null && getCurrentRelease(state)?.standIn !== undefined;
+	return (isStandIn ? disableRecordKeys(screen, bindings) : bindings).map(binding =>
 		disableIfOffline(disableIfReadOnly(binding, isReadOnly), state.environment),
 	);
 };

@@ -17,13 +17,10 @@ const start = (state: RootState): RootUpdate =>
 		updated => sendToTopScreen(updated, {kind: 'opened'}),
 	);
 
-const openInitialRelease = (
-	state: RootState,
-	{namespace, name, revision, notice, isRecord}: InitialRelease,
-): RootUpdate =>
+const openInitialRelease = (state: RootState, {revision, notice, isRecord, ...release}: InitialRelease): RootUpdate =>
 	handleIntent(notice === undefined ? state : showFlash(state, 'said', notice), {
 		kind: 'open-release',
-		release: {namespace, name},
+		release,
 		tab: isRecord === true ? 'record' : revision === null ? 'decision' : 'history',
 		revision,
 	});

@@ -158,10 +158,10 @@ export const createEffectHandlers = (session: Session): EffectHandlers => ({
 	...createListEffects(session),
 	'check-releases': (input, signal) => loadReleaseDetails(session, input, signal),
 	'summarize-release': (input, signal) => summarizeListedRelease(session, input, signal),
-	'triage-release': ({namespace, name, clientDead, log = null}, signal) =>
+	'triage-release': ({namespace, name, standIn, clientDead, log = null}, signal) =>
 		triageAndWatchLock(
 			{...session, clientDead},
-			{namespace, name, live: true, log, watchFor: session.watchFor ?? defaultLockWatchSeconds},
+			{namespace, name, standIn, live: true, log, watchFor: session.watchFor ?? defaultLockWatchSeconds},
 			signal,
 			diagnoseRelease,
 		),

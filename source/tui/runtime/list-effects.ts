@@ -1,25 +1,11 @@
-import {describeArgoApplications, findArgoApplications} from '../../gitops/argo.ts';
 import {watchListStatus} from '../../health/releases/list-status.ts';
 import {listReleases, type ListedReleases} from '../../session/list-releases.ts';
 import type {Session} from '../../session/types.ts';
 import {watchReleases} from '../../session/watch-releases.ts';
 import {createProgressStep, type AsyncTask} from '../../shared/progress.ts';
-import {fail, ok} from '../../shared/result.ts';
+import {fail} from '../../shared/result.ts';
 import {keepHeapSmall} from './heap.ts';
 import type {EffectHandlers} from './runner.ts';
-
-async function explainEmptyList(
-	session: Session,
-	{rows, listing}: ListedReleases,
-	namespace: string | null,
-	signal: AbortSignal,
-): Promise<ListedReleases> {
-	const applications =
-		rows.length === 0 ? await findArgoApplications(session, listing.narrowedTo ?? namespace, signal) : [];
-	return applications.length === 0
-		? {rows, listing}
-		: {rows, listing: {...listing, notes: [...(listing.notes ?? []), describeArgoApplications(applications)]}};
-}
 
 /** Decoding a few screens of releases is enough to grow the heap. */
 const largeClusterReleases = 50;
@@ -33,9 +19,7 @@ async function* loadReleaseList(
 	for (;;) {
 		const step = await steps.next();
 		if (step.done === true) {
-			return step.value.ok
-				? ok(await explainEmptyList(session, step.value.value, namespace, signal))
-				: step.value;
+			return step.value;
 		}
 
 		yield step.value;

@@ -22,7 +22,7 @@ const countRequests = <Service extends object>(service: Service, add: (count: nu
 /** Triages a release for the list. It only reads: dry runs and renders wait until the user opens the release. */
 export async function* summarizeListedRelease(
 	session: Session,
-	{namespace, name, isSelected}: EffectSignatures['summarize-release']['input'],
+	{isSelected, ...release}: EffectSignatures['summarize-release']['input'],
 	signal: AbortSignal,
 ): AsyncTask<ListedDiagnosis> {
 	let requests = 0;
@@ -39,7 +39,7 @@ export async function* summarizeListedRelease(
 		cache: new Map(),
 	};
 	yield createProgressStep('triaging');
-	const result = await drainSteps(triageRelease(counted, {namespace, name, live: true}, signal));
+	const result = await drainSteps(triageRelease(counted, {...release, live: true}, signal));
 	if (!result.ok) {
 		return result;
 	}

@@ -14,6 +14,7 @@ import type {LogSource} from '../../health/types.ts';
 import type {HelmBinary} from '../../helm/types.ts';
 import type {History, ReleaseRow} from '../../release/history/types.ts';
 import type {ChangesQuery, FleetChanges} from '../../report/changes.ts';
+import type {ReleaseQuery} from '../../session/find-release.ts';
 import type {ListedReleases} from '../../session/list-releases.ts';
 import type {LoadedHistory} from '../../session/load-history.ts';
 import type {ReleasesUpdate, WatchReleasesInput} from '../../session/watch-releases.ts';
@@ -28,7 +29,7 @@ import type {ListedDiagnosis, ChangesByRevision} from './diagnosis.ts';
 import type {TonedText} from './model.ts';
 import type {RecordRequest, RecordText} from './record.ts';
 
-export type ReleaseName = {readonly namespace: string | null; readonly name: string};
+export type ReleaseName = ReleaseQuery;
 
 export type LoadedRelease = LoadedHistory & {readonly triage: Triage};
 

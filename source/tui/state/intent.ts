@@ -7,6 +7,9 @@ export const releaseTabs = ['decision', 'history', 'live', 'drift', 'record'] as
 
 export type ReleaseTab = (typeof releaseTabs)[number];
 
+export const listReleaseTabs = ({standIn}: ReleaseName): readonly ReleaseTab[] =>
+	standIn === undefined ? releaseTabs : ['decision', 'live'];
+
 /** The severity of a status message: information, success or error. */
 export type FlashTone = 'said' | 'done' | 'wrong';
 
@@ -29,13 +32,17 @@ export type Intent =
 export const flash = (text: string, tone: FlashTone = 'said'): Intent => ({kind: 'flash', tone, text});
 
 /** Drops the other fields of a row or a reference, which would be copied to the worker with every effect. */
-export const toReleaseName = ({namespace, name}: ReleaseName): ReleaseName => ({namespace, name});
+export const toReleaseName = ({namespace, name, standIn}: ReleaseName): ReleaseName => ({
+	namespace,
+	name,
+	...(standIn && {standIn}),
+});
 
 export const openPlanFor = (
-	release: ReleaseName,
+	{namespace, name}: ReleaseName,
 	actionRequest: ActionRequest,
 	clientDeadOverride: LockOverride | null = null,
-): Intent => ({kind: 'open-plan', release: toReleaseName(release), actionRequest, clientDeadOverride});
+): Intent => ({kind: 'open-plan', release: {namespace, name}, actionRequest, clientDeadOverride});
 
 export const copyToClipboard = (text: string): Intent => ({
 	kind: 'copy',

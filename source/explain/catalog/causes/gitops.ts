@@ -72,8 +72,8 @@ export const gitOpsCauses: CauseEntries = {
 		fix: 'Wait for the install, or triage the cluster that it deploys to',
 	},
 	'argo-application': {
-		label: 'Argo CD',
+		label: 'Argo CD error',
 		title: 'Argo CD manages the workloads',
-		fix: 'Triage a workload, and make the change in Git or Argo CD',
+		fix: 'Make the change in Git or Argo CD',
 	},
 };

@@ -32,7 +32,7 @@ export const ownershipRules = {
 			'The controller cannot fetch, render or apply the desired state. It may fail before Helm writes a ' +
 			'revision.',
 		impact: 'The latest change in Git is not live. The controller keeps retrying or has given up.',
-		evidence: 'Read the conditions of the HelmRelease, then those of its source and dependencies.',
+		evidence: 'Read the conditions of the Application or HelmRelease, then those of its source and dependencies.',
 		safe: 'Fix the first failing object in Git. Suspend the HelmRelease before a manual rollback.',
 		dangerous: 'Resetting the retries while the spec still has the failing change.',
 		sources: ['docs/guides/gitops.md'],

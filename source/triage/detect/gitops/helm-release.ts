@@ -10,13 +10,7 @@ import {buildInspection, createReleaseCause, type ReleaseCauseInput} from '../..
 import {createEvidence} from '../../causes/evidence.ts';
 import type {Cause, Detector} from '../../causes/types.ts';
 import {isWithinFluxTimeout} from './attempt.ts';
-import {
-	buildControllerCheck,
-	buildFluxOption,
-	buildGitOption,
-	buildRevertOption,
-	offerFluxRecreation,
-} from './options.ts';
+import {buildControllerCheck, buildFluxOption, buildGitOption, offerGitRevert, offerFluxRecreation} from './options.ts';
 import {checkRedeployment, findLastAttempt, listSpecChanges} from './spec-changes.ts';
 
 function quoteConditions({helmRelease}: FluxFacts): readonly Evidence[] {
@@ -39,7 +33,7 @@ export function createFluxCause(facts: Facts, flux: FluxFacts, {evidence = [], .
 		resource: {kind: 'HelmRelease', namespace, name},
 		reason: isSuspended ? null : (failure?.reason ?? null),
 		symptoms: facts.history.revisions.length === 0 ? ['no-deployed-release'] : [],
-		recommended: input.fixes?.[0]?.id ?? null,
+		recommended: input.fixes?.find(({id}) => id !== 'inspect')?.id ?? null,
 		evidence: [...evidence, ...(isSuspended ? [] : quoteConditions(flux))],
 		...input,
 	});
@@ -60,6 +54,7 @@ function describeSuspension(facts: Facts, flux: FluxFacts): FluxCauseInput {
 	const [redeployment] = checkRedeployment(facts, flux);
 	const undone = checkSuspensionHolds(flux, true);
 	const resume = buildFluxOption(facts, flux, 'resume', redeployment ?? 'Flux deploys the current spec.');
+	const corrections = [...offerGitRevert(facts, flux, listSpecChanges(facts, flux)), ...offerFluxRecreation(facts)];
 	const {isRolledBack} = findLastAttempt(facts.history);
 	return {
 		code: 'flux-suspended',
@@ -70,33 +65,32 @@ function describeSuspension(facts: Facts, flux: FluxFacts): FluxCauseInput {
 		evidence: [createEvidence('spec.suspend is true', subject)],
 		...(redeployment === undefined
 			? {fixes: [resume], recommended: isRolledBack ? resume.id : null}
-			: {
-					fixes: [
-						buildRevertOption(facts, flux, listSpecChanges(facts, flux)),
-						...offerFluxRecreation(facts),
-						{...resume, risk: 'high'},
-					],
-				}),
+			: {fixes: [...corrections, {...resume, risk: 'high'}], recommended: corrections[0]?.id ?? null}),
 	};
 }
 
 function describeFailingReference(facts: Facts, flux: FluxFacts, meaning: string): FluxCauseInput {
-	const {failing, helmRelease} = flux;
+	const {failing} = flux;
 	const root = failing.at(-1)!;
 	const dependency = failing.findLast(({kind}) => kind === 'HelmRelease');
 	const error = shortenFluxError(facts, root.message);
 	const evidence = failing.map(item => createEvidence(`${formatFluxReference(item)}: ${item.message}`));
 	if (dependency === undefined) {
-		const instruction =
-			root.kind === 'HelmChart'
-				? `Check the chart name, version and sourceRef in ${formatHelmRelease(helmRelease)}, or publish that version.`
-				: `Check that ${formatFluxReference(root)} exists, and check its URL, reference and credentials.`;
 		return {
 			code: 'flux-source',
 			summary: `Flux cannot fetch the chart: ${formatFluxReference(root)}: ${error}`,
 			meaning,
 			evidence,
-			fixes: [buildGitOption(flux, 'Fix the chart source', instruction)],
+			fixes:
+				root.state === 'invalid-reference' && root.kind !== 'HelmChart'
+					? [
+							buildGitOption(
+								flux,
+								`Add ${formatFluxReference(root)}`,
+								'Create it, or refer to a source that exists.',
+							),
+						]
+					: [],
 		};
 	}
 
@@ -123,12 +117,12 @@ function describeFailingReference(facts: Facts, flux: FluxFacts, meaning: string
 	};
 }
 
-const sourceFailure = ['flux-source', 'cannot fetch the chart', 'spec.chart or spec.chartRef'] as const;
+const sourceFailure = ['flux-source', 'cannot fetch the chart'] as const;
 
-/** The cause code, what Flux does, and where to look, by the reason of the Ready condition. */
-const failuresByReason = new Map<string, readonly [string, string, string]>([
-	['ValuesError', ['flux-values-missing', 'cannot read the values', 'spec.valuesFrom']],
-	['DependencyNotReady', ['flux-dependency', 'is waiting for a dependency', 'spec.dependsOn']],
+/** The cause code and what Flux does, by the reason of the Ready condition. */
+const failuresByReason = new Map<string, readonly [string, string]>([
+	['ValuesError', ['flux-values-missing', 'cannot read the values']],
+	['DependencyNotReady', ['flux-dependency', 'is waiting for a dependency']],
 	['SourceNotReady', sourceFailure],
 	['ArtifactFailed', sourceFailure],
 ]);
@@ -148,10 +142,9 @@ function isErrorOutdated({helmRelease: {live, failure, latest}}: FluxFacts): boo
 function describeEarlyFailure(facts: Facts, flux: FluxFacts, meaning: string): FluxCauseInput {
 	const {helmRelease} = flux;
 	const {reason, message} = helmRelease.failure!;
-	const [code, what, field] = failuresByReason.get(reason) ?? [
+	const [code, what] = failuresByReason.get(reason) ?? [
 		'flux-release-failed',
 		`cannot ${helmRelease.action} the release`,
-		/post.?render/iu.test(message) ? 'spec.postRenderers' : 'the chart and values',
 	];
 	const reset = buildFluxOption(facts, flux, 'reset', 'Clears an error that remains although its cause is fixed.');
 	if (isErrorOutdated(flux)) {
@@ -165,12 +158,12 @@ function describeEarlyFailure(facts: Facts, flux: FluxFacts, meaning: string): F
 		};
 	}
 
-	const instruction = `Fix what the error names. Start with ${field} of ${formatHelmRelease(helmRelease)}.`;
 	return {
 		code,
 		summary: `Flux ${what}: ${shortenFluxError(facts, message)}`,
 		meaning,
-		fixes: [buildGitOption(flux, `Fix ${field}`, instruction), ...(reason === 'UpgradeFailed' ? [reset] : [])],
+		fixes: reason === 'UpgradeFailed' ? [reset] : [],
+		recommended: null,
 	};
 }
 

@@ -66,12 +66,17 @@ function describeLeftoverFields(facts: Facts): string {
 	return fields.length === 0 ? '' : ` Helm will not remove what the failed revision added: ${formatNames(fields)}.`;
 }
 
-export const buildRevertOption = (facts: Facts, flux: FluxFacts, changes: readonly SpecChange[]): Option =>
-	buildGitOption(
-		flux,
-		changes.length === 0 ? 'Fix the release in Git' : 'Revert the change in Git',
-		describeGitChange(flux, changes) + describeLeftoverFields(facts),
-	);
+/** Without a change to the chart or values, nothing shows that the cause is in Git. */
+export const offerGitRevert = (facts: Facts, flux: FluxFacts, changes: readonly SpecChange[]): readonly Option[] =>
+	changes.length === 0
+		? []
+		: [
+				buildGitOption(
+					flux,
+					'Revert the change in Git',
+					describeGitChange(flux, changes) + describeLeftoverFields(facts),
+				),
+			];
 
 /** The alternative to a revert, if Flux's last attempt failed on an immutable field. */
 export function offerFluxRecreation(facts: Facts): readonly Option[] {

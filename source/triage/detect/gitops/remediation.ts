@@ -11,7 +11,7 @@ import {getMatchScore} from '../live-state.ts';
 import type {Cause, ChangeSearch} from '../../causes/types.ts';
 import {isWithinFluxTimeout, remediatesByUninstalling, retriesOnFailure} from './attempt.ts';
 import {createFluxCause, shortenFluxError} from './helm-release.ts';
-import {buildFluxOption, buildRevertOption, offerFluxRecreation} from './options.ts';
+import {buildFluxOption, offerGitRevert, offerFluxRecreation} from './options.ts';
 import {formatSpecChanges, listSpecChanges} from './spec-changes.ts';
 
 /** Whether only Helm's wait failed, and the resources have become ready since. */
@@ -38,13 +38,25 @@ export const offerResetAfterTimeout = (facts: Facts, flux: FluxFacts): Option =>
 		'The resources are ready now, so another attempt can succeed. Raise spec.timeout for future upgrades.',
 	);
 
-function listFixes(facts: Facts, flux: FluxFacts, revert: Option, isFailing: boolean): readonly Option[] {
-	const {state, action} = flux.helmRelease;
-	if (state === 'stalled') {
+/** A suspension must last, and must not leave the release uninstalled. */
+const canSuspend = (flux: FluxFacts): boolean =>
+	flux.helmRelease.action !== 'install' &&
+	!remediatesByUninstalling(flux) &&
+	checkSuspensionHolds(flux, true).length === 0;
+
+const isSafeFix = (flux: FluxFacts, {id, risk}: Option): boolean =>
+	risk !== 'high' && (id !== 'flux' || flux.helmRelease.state === 'stalled' || canSuspend(flux));
+
+function listFixes(facts: Facts, flux: FluxFacts, revert: readonly Option[], isFailing: boolean): readonly Option[] {
+	if (flux.helmRelease.state === 'stalled') {
 		const effect = 'Flux deploys the same spec again. This helps only if you have fixed a cause outside the spec.';
 		return !isFailing && hasRecoveredSinceTimeout(facts)
 			? [offerResetAfterTimeout(facts, flux)]
-			: [revert, ...offerFluxRecreation(facts), {...buildFluxOption(facts, flux, 'reset', effect), risk: 'high'}];
+			: [
+					...revert,
+					...offerFluxRecreation(facts),
+					{...buildFluxOption(facts, flux, 'reset', effect), risk: 'high'},
+				];
 	}
 
 	const undone = checkSuspensionHolds(flux, true);
@@ -52,9 +64,7 @@ function listFixes(facts: Facts, flux: FluxFacts, revert: Option, isFailing: boo
 		' ',
 	);
 	const suspend = buildFluxOption(facts, flux, 'suspend', effect);
-	return action === 'install' || remediatesByUninstalling(flux) || undone.length > 0
-		? [revert, suspend]
-		: [suspend, revert];
+	return canSuspend(flux) ? [suspend, ...revert] : [...revert, suspend];
 }
 
 /** Flux itself usually reports only a timeout, so the reason comes from the causes found in the resources. */
@@ -80,6 +90,8 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[], search:
 		state === 'stalled'
 			? 'Flux does not try again until the spec, chart or values change.'
 			: `Each attempt deploys the same spec again. ${outlook}`;
+	const fixes = listFixes(facts, flux, offerGitRevert(facts, flux, changes), failing !== undefined);
+	const first = fixes[0]!;
 	return [
 		createFluxCause(facts, flux, {
 			code: state === 'stalled' ? 'flux-retries-exhausted' : 'flux-retry-loop',
@@ -99,7 +111,8 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[], search:
 					.map(change => createEvidence(`${change.holder}: ${formatSpecChanges([change])}`)),
 			],
 			symptoms: isRunning ? ['operation-in-progress', 'uninstalled-kept'] : ['uninstalled-kept'],
-			fixes: listFixes(facts, flux, buildRevertOption(facts, flux, changes), failing !== undefined),
+			fixes,
+			recommended: isSafeFix(flux, first) ? first.id : null,
 		}),
 	];
 }

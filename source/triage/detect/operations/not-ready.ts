@@ -50,6 +50,16 @@ export const detectNotReady: Detector = facts => {
 		objects.some(({health}) => health.status === 'failed') || (age !== null && age >= rolloutDeadlineSeconds);
 
 	const subject = objects.length === 1 ? `${formatResource(worst)} is` : `${objects.length} resources are`;
+	if (facts.release.standIn !== undefined) {
+		return reportState(facts, {
+			rule: 'not-ready',
+			severity: isStuck ? 'warning' : 'info',
+			summary: `${subject} not ready`,
+			meaning: isStuck ? 'Anything that depends on it may fail.' : 'The rollout may still be in progress.',
+			evidence: buildUnreadyEvidence(facts),
+		});
+	}
+
 	const title = `Revision ${last.revision} is deployed, but ${subject} not ready`;
 	return reportState(facts, {
 		rule: 'not-ready',

@@ -3,7 +3,7 @@ import {parseTimestamp} from '../../../shared/time.ts';
 import type {LogFacts, Triage} from '../../../triage/types.ts';
 import type {LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
-import {releaseTabs, type ReleaseTab} from '../../state/intent.ts';
+import {releaseTabs, type ReleaseTab, listReleaseTabs} from '../../state/intent.ts';
 import {statusIcons, tonesByStatus, withTone, type TonedText} from '../../state/model.ts';
 import {getReleaseBreadcrumbs, type Screen, type TabLabel} from '../../state/screen.ts';
 import {createLoadingNotice, createNotice, type NoticeModel, type TextModel} from '../../state/text-pane.ts';
@@ -27,7 +27,11 @@ const tabLabels: Readonly<Record<ReleaseTab, string>> = {
 };
 
 const selectTabs = (state: ReleaseState): readonly TabLabel[] =>
-	releaseTabs.map((tab, index) => ({digit: String(index + 1), label: tabLabels[tab], current: tab === state.tab}));
+	listReleaseTabs(state.release).map(tab => ({
+		digit: String(releaseTabs.indexOf(tab) + 1),
+		label: tabLabels[tab],
+		current: tab === state.tab,
+	}));
 
 const selectorsByTab: Readonly<
 	Record<ReleaseTab, (state: ReleaseState, context: ScreenContext) => ReleaseModel | null>
@@ -49,7 +53,11 @@ export const selectRelease = (state: ReleaseState, context: ScreenContext): Rele
 	createLoadingNotice(state.opened, `Loading release ${state.release.name}`);
 
 /** Falls back to the data from the release list until the history has loaded. */
-const selectReleaseTitle = ({opened, row}: ReleaseState): TonedText | null => {
+const selectReleaseTitle = ({release, opened, row}: ReleaseState): TonedText | null => {
+	if (release.standIn !== undefined) {
+		return release.standIn.type === 'application' ? withTone('Argo CD') : null;
+	}
+
 	const newest = opened.value?.history.revisions[0];
 	const {revision = null, status: stored = null} = newest ?? row ?? {};
 	const status = newest?.decodeError ? 'unreadable' : stored;
@@ -96,6 +104,9 @@ export const releaseScreen: Screen<
 		loading: state.opened,
 	}),
 	tabs: selectTabs,
-	needsRefresh: ({opened: {value}}) => value !== null && (value.triage.unknown.length > 0 || isRecentIncident(value)),
+	// The list does not watch single workloads.
+	needsRefresh: ({release, opened: {value}}) =>
+		value !== null &&
+		(release.standIn?.type === 'resources' || value.triage.unknown.length > 0 || isRecentIncident(value)),
 	watches: ({release}) => release,
 };

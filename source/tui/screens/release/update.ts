@@ -12,6 +12,7 @@ import {
 	type Intent,
 	type LockOverride,
 	type ReleaseTab,
+	listReleaseTabs,
 } from '../../state/intent.ts';
 import {applyEffectReport} from '../../state/loading.ts';
 import {recordParts} from '../../state/record.ts';
@@ -167,11 +168,9 @@ const handleReleaseCommand = (state: ReleaseState, verb: KeyCommand, context: Sc
 	}
 
 	if (verb === 'next-tab' || verb === 'previous-tab') {
-		const {length} = releaseTabs;
-		return openTab(
-			state,
-			releaseTabs[(releaseTabs.indexOf(state.tab) + (verb === 'next-tab' ? 1 : -1) + length) % length]!,
-		);
+		const tabs = listReleaseTabs(state.release);
+		const {length} = tabs;
+		return openTab(state, tabs[(tabs.indexOf(state.tab) + (verb === 'next-tab' ? 1 : -1) + length) % length]!);
 	}
 
 	const handled = commandHandlersByTab[state.tab](state, verb, context) ?? handleActionCommand(state, verb);

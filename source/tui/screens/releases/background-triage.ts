@@ -5,6 +5,7 @@ import {ok} from '../../../shared/result.ts';
 import {summarizeRelease, type ListedDiagnosis} from '../../state/diagnosis.ts';
 import type {EffectReport, LoadedRelease} from '../../state/effect.ts';
 import type {ScreenContext} from '../../state/environment.ts';
+import {toReleaseName} from '../../state/intent.ts';
 import {nextState} from '../../state/screen.ts';
 import {getListLayout} from './layout.ts';
 import {getSelectedRow, getVisibleRows, sortAndSetRows} from './rows.ts';
@@ -38,11 +39,7 @@ const startTriage = (
 	delayMs: number,
 ): ListUpdate =>
 	nextState({...state, triaging: {key: getReleaseRowKey(row), version: getRowVersion(row), priority}}, [
-		{
-			use: 'summarize-release',
-			delayMs,
-			input: {namespace: row.namespace, name: row.name, isSelected: row === getSelectedRow(state)},
-		},
+		{use: 'summarize-release', delayMs, input: {...toReleaseName(row), isSelected: row === getSelectedRow(state)}},
 	]);
 
 /** No watch reports that a new pod has lasted, so its release is triaged again. */
@@ -151,11 +148,13 @@ export function applyDiagnosis(
 /** Takes over the diagnosis of a release that the user has opened. */
 export function adoptDiagnosis(state: ReleasesState, release: LoadedRelease, context: ScreenContext): ReleasesState {
 	const {
-		release: {namespace, name},
+		release: {namespace, name, standIn},
 		revisions,
 	} = release.history;
-	const row = state.sorted.find(other => other.name === name && other.namespace === namespace);
-	if (row === undefined || row.revision !== revisions[0]?.revision) {
+	const row = state.sorted.find(
+		other => other.name === name && other.namespace === namespace && other.standIn?.type === standIn?.type,
+	);
+	if (row === undefined || (standIn === undefined && row.revision !== revisions[0]?.revision)) {
 		return state;
 	}
 

@@ -5,7 +5,11 @@ import type {RowWithHealth} from '../../../health/releases/rows.ts';
 import type {GetRowState} from './row-state.ts';
 import {getWatchStatus, type ReleasesState} from './state.ts';
 
-export const formatHelmStatus = ({status, newest, errors}: RowWithHealth): string => {
+export const formatHelmStatus = ({status, newest, errors, application}: RowWithHealth): string => {
+	if (application !== undefined) {
+		return 'Argo CD';
+	}
+
 	if (newest === null) {
 		return status ?? 'no record';
 	}

@@ -1,4 +1,4 @@
-import {describeFluxStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
+import {describeGitOpsStatus, type RowWithHealth} from '../../../health/releases/rows.ts';
 import {parseRecordReference} from '../../../release/record/storage-object.ts';
 import type {GetRowState, RowState} from './row-state.ts';
 
@@ -33,7 +33,7 @@ const matchText: Matcher = (row, value, getState) =>
 	(value.includes('/')
 		? contains(`${row.namespace ?? ''}/${row.name}`, value)
 		: contains(row.name, value) || contains(row.namespace, value)) ||
-	contains(row.status, value) ||
+	contains(row.application ? 'argo cd' : row.status, value) ||
 	matchesState(getState(row), value) ||
 	contains(row.health.problem, value) ||
 	row.health.workloads.some(workload => contains(workload, value)) ||
@@ -41,7 +41,7 @@ const matchText: Matcher = (row, value, getState) =>
 	contains(row.chartVersion, value) ||
 	contains(row.description, value) ||
 	contains(row.helmRelease?.name, value) ||
-	contains(describeFluxStatus(row), value) ||
+	contains(describeGitOpsStatus(row), value) ||
 	row.errors.some(({message}) => contains(message, value));
 
 /** A term with an unknown field, such as `nginx:1.27`, is plain text. An incomplete term matches everything. */

@@ -159,7 +159,9 @@ const selectEmptyNotice = (state: ReleasesState, {location, backend}: ScreenCont
 		return null;
 	}
 
-	if (value === null || busy) {
+	// Rows without records arrive with the workloads.
+	const awaitsWorkloads = state.sorted.length === 0 && state.health.value === null && state.health.problem === null;
+	if (value === null || busy || awaitsWorkloads) {
 		return createLoadingNotice({problem: value === null ? problem : null}, 'Loading releases');
 	}
 

@@ -2,8 +2,8 @@
 import type {ReleaseHealth} from '../../../health/releases/evaluate.ts';
 import {
 	createStatusLookup,
-	listFluxOnlyRows,
-	listFluxReadErrors,
+	listRowsWithoutRecords,
+	listGitOpsReadErrors,
 	maxReleasesToCheck,
 	type RowWithHealth,
 } from '../../../health/releases/rows.ts';
@@ -163,9 +163,14 @@ export const mergeListedRows = (
 	listed: readonly ReleaseRow[],
 	context: ScreenContext,
 ): MergedRows => {
-	const flux = state.health.value?.flux;
+	const live = state.health.value;
 	const getStatus = createLookup(state, context);
-	const added = new Map([...listFluxOnlyRows(listed, flux), ...listed].map(row => [getReleaseRowKey(row), row]));
+	const added = new Map(
+		[...listRowsWithoutRecords(listed, live?.flux, live?.index.applications.items), ...listed].map(row => [
+			getReleaseRowKey(row),
+			row,
+		]),
+	);
 	const rows: RowWithHealth[] = [];
 	const changed: ReleaseSummary[] = [];
 	for (const before of state.sorted) {
@@ -186,7 +191,8 @@ export const mergeListedRows = (
 				isSame &&
 				isSameHealth(before.health, status.health) &&
 				before.helmRelease?.version === status.helmRelease?.version &&
-				before.fluxProblem === status.fluxProblem;
+				before.application?.status?.version === current.application?.status?.version &&
+				before.gitOpsProblem === status.gitOpsProblem;
 			rows.push(isUnchanged ? before : {...current, ...status});
 		}
 
@@ -200,6 +206,6 @@ export const mergeListedRows = (
 		changed.push(row);
 	}
 
-	const [fluxError] = listFluxReadErrors(flux, listed);
-	return {state: sortAndSetRows({...state, fluxError}, rows, context), changed};
+	const [gitOpsError] = live === null ? [] : listGitOpsReadErrors(live, listed);
+	return {state: sortAndSetRows({...state, gitOpsError}, rows, context), changed};
 };

@@ -31,7 +31,7 @@ export type ReleasesState = {
 	readonly releases: LoadState<ListedReleases>;
 	readonly recordWatch: WatchStatus;
 	readonly health: LoadState<ListStatusUpdate>;
-	readonly fluxError?: AppError | undefined;
+	readonly gitOpsError?: AppError | undefined;
 	/** The keys of records that are loading, and of those that failed to load. Neither is requested again. */
 	readonly asked: ReadonlySet<string>;
 	readonly refused: ReadonlySet<string>;
@@ -105,7 +105,13 @@ export const getLatestRecordKey = (row: ReleaseSummary): string =>
 
 /** Changes when a diagnosis no longer applies, but not with every restart of a failing pod. */
 export const getRowVersion = (row: RowWithHealth): string =>
-	[getLatestRecordKey(row), row.health.status, row.health.ready, row.fluxProblem, row.helmRelease?.state].join(' ');
+	[
+		getLatestRecordKey(row),
+		row.health.status,
+		row.health.ready,
+		row.gitOpsProblem,
+		row.helmRelease?.state ?? row.application?.status?.version,
+	].join(' ');
 
 export function findDiagnosis({diagnoses}: ReleasesState, row: RowWithHealth): DiagnosisEntry | undefined {
 	const entry = diagnoses.get(getReleaseRowKey(row));
@@ -122,7 +128,7 @@ export function findPreview(state: ReleasesState, row: RowWithHealth): Preview |
 export const getListWarnings = (state: ReleasesState): readonly string[] => {
 	const {releases, health} = state;
 	const status = getWatchStatus(state);
-	const healthError = health.problem ?? health.value?.index.readErrors[0] ?? state.fluxError;
+	const healthError = health.problem ?? health.value?.index.readErrors[0] ?? state.gitOpsError;
 	const connectionWarning =
 		releases.problem === null
 			? status.kind === 'offline'

@@ -134,6 +134,12 @@ const toggleReleaseMark = (state: ReleasesState, context: ScreenContext): ListUp
 	return loadVisibleData({...state, marked, position}, context, isFirst ? [notice] : []);
 };
 
+/** Null if the selected row is an Argo CD application. */
+function getSelectedRelease(state: ReleasesState): ReleaseSummary | null {
+	const row = getSelectedRow(state);
+	return row?.standIn === undefined ? row : null;
+}
+
 const handleReleaseListCommand = (state: ReleasesState, verb: KeyCommand, context: ScreenContext): ListUpdate => {
 	const position = moveCursor(state.position, verb, state.rows.length, getReleaseListHeight(state, context));
 	if (position !== null) {
@@ -174,11 +180,12 @@ const handleReleaseListCommand = (state: ReleasesState, verb: KeyCommand, contex
 		}
 
 		case 'changes': {
-			return withIntents(state, {kind: 'open-changes', release: row});
+			return withIntents(state, {kind: 'open-changes', release: getSelectedRelease(state)});
 		}
 
 		case 'adopt': {
-			return withIntents(state, {kind: 'adopt', release: row && toReleaseName(row)});
+			const release = getSelectedRelease(state);
+			return withIntents(state, {kind: 'adopt', release: release && toReleaseName(release)});
 		}
 
 		case 'undo': {
