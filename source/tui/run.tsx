@@ -16,7 +16,7 @@ import {createStore, runTicker, type Store} from './runtime/store.ts';
 import {buildClipboardSequence} from './runtime/terminal.ts';
 import type {RuntimeCommand} from './state/effect.ts';
 import type {TerminalSize, UiSettings} from './state/environment.ts';
-import {getGlyphs, getPalette, PaletteProvider, supportsUnicode} from './theme.ts';
+import {getGlyphs, supportsUnicode} from './theme.ts';
 
 /** The terminal that the UI runs in. Tests supply their own streams. */
 export type Terminal = {
@@ -170,18 +170,16 @@ export const runTui = async (
 	});
 
 	const renderApp = () => (
-		<PaletteProvider value={getPalette(environment)}>
-			<App
-				store={store}
-				terminalInput={input}
-				show={show}
-				glyphs={glyphs}
-				now={clock.now}
-				onControls={appControls => {
-					controls = appControls;
-				}}
-			/>
-		</PaletteProvider>
+		<App
+			store={store}
+			terminalInput={input}
+			show={show}
+			glyphs={glyphs}
+			now={clock.now}
+			onControls={appControls => {
+				controls = appControls;
+			}}
+		/>
 	);
 
 	const onResize = (): void => {

@@ -1,5 +1,6 @@
 import type {ForegroundColorName} from 'chalk';
 import {createContext, useContext} from 'react';
+import {fixedColors} from '../shared/colors.ts';
 import {safeLiteral, type SafeText} from '../shared/safe-text.ts';
 import {fitToWidth} from '../shared/text-layout.ts';
 import {statusIcons, type Tone, type Glyph} from './state/model.ts';
@@ -127,28 +128,24 @@ export const GlyphProvider = GlyphContext.Provider;
 export const useGlyphs = (): Glyphs => useContext(GlyphContext);
 
 export type TextStyle = {
-	readonly color?: ForegroundColorName;
+	readonly color?: ForegroundColorName | number;
 	readonly bold?: true;
 	readonly dimColor?: true;
 	readonly inverse?: true;
 };
 
-type Palette = Readonly<Record<Tone, TextStyle>>;
-
-/**
- * Uses only the 16 standard terminal colors and no background. Color never conveys meaning on its own.
- */
-const darkPalette: Palette = {
+/** Sets no background. Color never conveys meaning on its own. */
+export const palette: Readonly<Record<Tone, TextStyle>> = {
 	plain: {},
 	strong: {bold: true},
 	quiet: {dimColor: true},
 	bad: {color: 'red'},
-	attention: {color: 'yellow'},
+	attention: {color: fixedColors.amber},
 	fine: {color: 'green'},
-	progress: {color: 'cyan'},
+	progress: {color: fixedColors.blue},
 	odd: {color: 'magenta'},
 	gone: {dimColor: true},
-	accent: {color: 'cyan', bold: true},
+	accent: {color: fixedColors.blue, bold: true},
 	alert: {color: 'red', inverse: true},
 	// The terminal's own colors in reverse have the most contrast on any background.
 	blamed: {bold: true, inverse: true},
@@ -158,24 +155,6 @@ const darkPalette: Palette = {
 	removedWord: {color: 'red', inverse: true},
 	addedWord: {color: 'green', inverse: true},
 };
-
-/** Yellow and cyan are faint on white in most terminal themes. */
-const lightPalette: Palette = {
-	...darkPalette,
-	attention: {color: 'magenta'},
-	progress: {color: 'blue'},
-	accent: {color: 'blue', bold: true},
-};
-
-/** `COLORFGBG` ends with the number of the background color; 7 and 15 are the two whites. */
-export const getPalette = (environment: Readonly<Record<string, string | undefined>>): Palette =>
-	/;(?:7|15)$/u.test(environment['COLORFGBG'] ?? '') ? lightPalette : darkPalette;
-
-const PaletteContext = createContext(darkPalette);
-
-export const PaletteProvider = PaletteContext.Provider;
-
-export const usePalette = (): Palette => useContext(PaletteContext);
 
 /** Null means that nothing is known to be wrong, but no workload was seen to be ready. */
 export const getStatusGlyph = (glyph: Glyph | null, {status, statusWidth, separator}: Glyphs): SafeText =>

@@ -53,7 +53,7 @@ describe('list', () => {
 
 	it('uses color only on a terminal and honors --no-color and NO_COLOR', async () => {
 		const {stdout} = await run('list', {terminal: true});
-		expect(stdout).toContain('\u{1B}[33mpending-upgrade');
+		expect(stdout).toContain('\u{1B}[38;5;136mpending-upgrade');
 		const plain = await Promise.all([
 			run('list'),
 			run('list --no-color', {terminal: true}),

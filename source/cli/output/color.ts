@@ -1,3 +1,4 @@
+import {fixedColors} from '../../shared/colors.ts';
 import {layOutDiff, type DiffSpan} from '../../shared/diff/layout.ts';
 import {joinSafeText, type SafeText} from '../../shared/safe-text.ts';
 import type {LineDiff, LineStyle, StyledLine} from '../../shared/styled-line.ts';
@@ -8,9 +9,9 @@ export type Tone = 'plain' | 'good' | 'attention' | 'bad' | 'progress' | 'quiet'
 
 const ansiCodesByTone: Readonly<Record<Exclude<Tone, 'plain'>, readonly [string, string]>> = {
 	good: ['32', '39'],
-	attention: ['33', '39'],
+	attention: [`38;5;${fixedColors.amber}`, '39'],
 	bad: ['31', '39'],
-	progress: ['36', '39'],
+	progress: [`38;5;${fixedColors.blue}`, '39'],
 	quiet: ['2', '22'],
 	strong: ['1', '22'],
 	highlight: ['7', '27'],

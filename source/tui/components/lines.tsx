@@ -5,7 +5,7 @@ import {safeLiteral, safeText, type SafeText} from '../../shared/safe-text.ts';
 import {fitToWidth, getDisplayWidth, takeTrailingColumns, wrapText} from '../../shared/text-layout.ts';
 import type {Region} from './mouse.ts';
 import type {Tone} from '../state/model.ts';
-import {useGlyphs, usePalette, type Glyphs, type TextStyle} from '../theme.ts';
+import {palette, useGlyphs, type Glyphs, type TextStyle} from '../theme.ts';
 import {
 	gap,
 	justifyLine,
@@ -54,7 +54,8 @@ const arePiecesEqual = (a: readonly TextPiece[], b: readonly TextPiece[]): boole
 	a.length === b.length && a.every((span, index) => span.text === b[index]!.text && span.tone === b[index]!.tone);
 
 const applyStyle = (text: string, {color, bold, dimColor, inverse}: TextStyle): string => {
-	const colored = color === undefined ? text : chalk[color](text);
+	const paint = typeof color === 'number' ? chalk.ansi256(color) : color && chalk[color];
+	const colored = paint?.(text) ?? text;
 	if (inverse) {
 		return chalk.inverse(bold ? chalk.bold(colored) : colored);
 	}
@@ -66,7 +67,7 @@ const applyStyle = (text: string, {color, bold, dimColor, inverse}: TextStyle): 
 const cursorTones: readonly Tone[] = ['bad', 'attention', 'removed', 'added'];
 
 /** A changed word stands out from the cursor by not being reversed. */
-const styleSelectedLine = (pieces: readonly TextPiece[], palette: ReturnType<typeof usePalette>): string => {
+const styleSelectedLine = (pieces: readonly TextPiece[]): string => {
 	const style = palette[cursorTones.find(status => pieces.some(({tone}) => tone === status)) ?? 'plain'];
 	const paint = (text: string): string => applyStyle(text, {color: style.color, inverse: true});
 	return pieces.some(({tone}) => palette[tone].inverse)
@@ -96,7 +97,6 @@ function toSpokenText({pieces, selected}: LineSpec): string {
 export const Line = memo(
 	({spec, columns}: LineProperties): ReactElement => {
 		const {draw} = useGlyphs();
-		const palette = usePalette();
 		if (useIsScreenReaderEnabled()) {
 			return <Text>{toSpokenText(spec)}</Text>;
 		}

@@ -1,6 +1,6 @@
 import {describe, expect, it} from 'vitest';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
-import {getGlyphs, getPalette, isColorDisabled, supportsUnicode} from '../../../source/tui/theme.ts';
+import {getGlyphs, isColorDisabled, supportsUnicode} from '../../../source/tui/theme.ts';
 
 const ascii = getGlyphs(false);
 
@@ -34,16 +34,5 @@ describe('color', () => {
 		expect(isColorDisabled({NO_COLOR: '1'})).toBe(true);
 		expect(isColorDisabled({NO_COLOR: ''})).toBe(false);
 		expect(isColorDisabled({})).toBe(false);
-	});
-});
-
-describe('getPalette', () => {
-	it.each([
-		['0;15', 'magenta'],
-		['0;default;7', 'magenta'],
-		['15;0', 'yellow'],
-		[undefined, 'yellow'],
-	])('with COLORFGBG=%s shows warnings in %s', (value, color) => {
-		expect(getPalette({COLORFGBG: value}).attention).toEqual({color});
 	});
 });
