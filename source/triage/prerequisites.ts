@@ -39,6 +39,17 @@ function formatPrerequisite(prerequisite: Prerequisite, vocabulary: Vocabulary):
 	return typeof prerequisite === 'string' ? prerequisite : prerequisite.text;
 }
 
+/** A first screen gives each step a line, and shows the command that follows them apart from the text. */
+export function splitNeeds(
+	needs: readonly Prerequisite[],
+	vocabulary = commandLineVocabulary,
+): {readonly steps: readonly string[]; readonly command: string | null} {
+	return {
+		steps: needs.filter(item => !hasKind(item, 'run')).map(item => formatPrerequisite(item, vocabulary)),
+		command: needs.find(item => hasKind(item, 'run'))?.command ?? null,
+	};
+}
+
 /** Returns null if nothing is needed. */
 export const formatNeeds = (needs: readonly Prerequisite[] = [], vocabulary = commandLineVocabulary): string | null =>
 	needs

@@ -35,6 +35,8 @@ export type Risk = 'low' | 'medium' | 'high';
  */
 export type Evidence = {
 	readonly what: string;
+	/** What it adds to the title of its finding, for the first screen. Null if it adds nothing. */
+	readonly brief?: string | null | undefined;
 	readonly where: string;
 	readonly seen: boolean;
 	readonly revision: number | null;

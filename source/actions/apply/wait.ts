@@ -4,6 +4,7 @@
  */
 import type {PolicySource} from '../../config/policy.ts';
 import {listOwnedPods} from '../../consequences/lookup.ts';
+import {isCustomResource} from '../../health/owned-pods.ts';
 import {isHelmAtLeast} from '../../helm/command.ts';
 import {textAt} from '../../kubernetes/fields.ts';
 import {findCondition} from '../../kubernetes/object-fields.ts';
@@ -45,8 +46,13 @@ export const adaptWaitStrategy = (facts: ApplyFacts, objects: readonly PlannedOb
 };
 
 export const describeWaitStrategy = (facts: ApplyFacts, objects: readonly PlannedObject[]): readonly string[] => {
-	const reason = facts.policy.wait.value === 'legacy' ? describeEarlyFailure(facts, objects) : null;
-	return reason === null ? [] : [`${reason} This plan uses --wait=legacy, which does not wait for custom resources.`];
+	if (facts.policy.wait.value !== 'legacy' || describeEarlyFailure(facts, objects) === null) {
+		return [];
+	}
+
+	const hasCustomResources = objects.some(object => isCustomResource(object));
+	const note = "Uses --wait=legacy, because Helm's watcher can give up on failing pods.";
+	return [hasCustomResources ? `${note} Helm then does not wait for custom resources.` : note];
 };
 
 export const checkWaitStrategy: ApplyCheck = (facts, _changes, objects) => {

@@ -128,7 +128,7 @@ export function getBlockerKind({code, subcode}: Pick<PlanBlocker, 'code' | 'subc
 }
 
 /** A failed preflight check. */
-export type Blocker = Pick<PlanBlocker, 'subcode' | 'recreate' | 'remedy'> & {
+export type Blocker = Pick<PlanBlocker, 'summary' | 'subcode' | 'recreate' | 'remedy'> & {
 	readonly code: BlockerCode;
 	readonly message: string;
 	/** Missing or null if the blocker applies to the whole release. */

@@ -29,6 +29,8 @@ export type Remedy =
 export type PlanBlocker = {
 	readonly code: string;
 	readonly message: string;
+	/** Stands for a long message on the first screen of the UI. */
+	readonly summary?: string;
 	readonly object: string | null;
 	readonly acknowledge: string | null;
 	/** An acknowledged blocker no longer prevents execution. */

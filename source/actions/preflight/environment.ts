@@ -33,13 +33,12 @@ export const checkActiveLock = ({lock, clientDead}: Pick<ApplyFacts, 'lock' | 'c
 		return [];
 	}
 
+	const summary = `Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.`;
 	return [
 		{
 			code: 'lock-not-stale',
-			message:
-				`Revision ${lock.revision} locks the release, and ${lockVerdictMessages[lock.verdict]}.` +
-				lock.reasons.map(reason => ` ${reason}`).join(''),
-			...(lock.explainsOverride !== true && {remedy: 'client-dead'}),
+			message: [summary, ...lock.reasons].join(' '),
+			...(lock.explainsOverride !== true && {summary, remedy: 'client-dead'}),
 		},
 	];
 };

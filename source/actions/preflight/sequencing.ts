@@ -57,12 +57,14 @@ export const checkOrderPreserved = (facts: SequencingFacts, operation: PolicyOpe
 	}
 
 	const revision = findSequencedRevision(facts);
+	const effect = `all resources are ${operation === 'uninstall' ? 'deleted' : 'applied'} at once`;
+	const summary = `Helm ignores the order of the batches: ${effect}.`;
 	const message =
 		(revision === null ? '' : `Revision ${revision} was deployed in batches (HIP-0025). `) +
 		(isSupported ? `The wait strategy is ${wait}` : 'This Helm does not support --wait=ordered') +
-		`, so the order is lost: all resources are ${operation === 'uninstall' ? 'deleted' : 'applied'} at once.` +
+		`, so the order is lost: ${effect}.` +
 		(isSupported ? '' : ' To keep it, choose a build that does with --helm PATH.');
-	return [{code: 'helm-drops-sequence', message, ...(isSupported && {remedy: 'wait-ordered'})}];
+	return [{code: 'helm-drops-sequence', message, summary, ...(isSupported && {remedy: 'wait-ordered'})}];
 };
 
 /** A released Helm sends the two-slash annotation and fails after it has created a revision. */

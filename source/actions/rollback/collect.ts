@@ -66,7 +66,9 @@ async function* planRollbackFromFacts(
 		return fail(
 			'plan-stopped',
 			`Cannot recommend a rollback target for ${name}: ${recommendation?.why ?? 'no revisions found'}.`,
-			'Specify the revision to roll back to. Run `helm-triage history` to list revisions.',
+			history.revisions.length === 1 && history.helmView.last !== null
+				? `Change the release with an upgrade, or specify revision ${history.helmView.last} to apply it again.`
+				: 'Specify the revision to roll back to. Run `helm-triage history` to list revisions.',
 		);
 	}
 

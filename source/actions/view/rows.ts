@@ -20,8 +20,8 @@ export const toBlockerRow = (blocker: PlanBlocker, release: string | null = null
 });
 
 /** A reason that only names blockers is left out, because they follow in full. */
-function listRiskReasons({risk, reasons, warnings = []}: Plan): readonly string[] {
-	if (risk?.level === 'medium' && risk.reasons.length + reasons.length + warnings.length === 0) {
+function listRiskReasons({risk, reasons, warnings = []}: Plan, isFull: boolean): readonly string[] {
+	if (isFull && risk?.level === 'medium' && risk.reasons.length + reasons.length + warnings.length === 0) {
 		return ['No specific risk was found, but triage does not rate this action as low.'];
 	}
 
@@ -94,8 +94,11 @@ export function listPlanRows(plan: FormattedPlan | GroupPlan, isFull: boolean): 
 
 	const {notes, standardNotes = [], prunes} = plan;
 	const decision = [
-		...toTextRows('risk', listRiskReasons(plan)),
-		...sortBlockers(plan.reasons).map(reason => toBlockerRow(reason)),
+		...toTextRows('risk', listRiskReasons(plan, isFull)),
+		...sortBlockers(plan.reasons).map(reason => ({
+			...toBlockerRow(reason),
+			text: isFull ? reason.message : (reason.summary ?? reason.message),
+		})),
 		...listOverviewRows(plan, isFull),
 	];
 	if (!isFull) {

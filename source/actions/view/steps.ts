@@ -12,6 +12,7 @@ import type {Plan, PlanStep} from '../plan/types.ts';
 import {toNestedRows, type PlanRow} from './row.ts';
 
 const maxManifestLines = 20;
+const maxListedRecordDeletions = 3;
 
 /** One line per field of a direct write, or a line diff for a manifest. */
 function listPatchLines(
@@ -72,6 +73,17 @@ export function listMainSteps(plan: FormattedPlan): readonly PlanRow[] {
 	const text = backup === null ? 'Steps:' : `${backUp} ${backup}, then ${run}:`;
 	if (steps.length === 1 && first.command !== null) {
 		return [{...describeStep(plan, first), section: 'run', text}];
+	}
+
+	if (
+		steps.length > maxListedRecordDeletions &&
+		steps.every(({patch}) => patch?.operation === 'delete' && patch.subject === 'record')
+	) {
+		const summary = `delete ${steps.length} release records: you can no longer roll back to them`;
+		return [
+			{section: 'run', text},
+			{section: 'run', cells: ['-'], text: summary},
+		];
 	}
 
 	return [

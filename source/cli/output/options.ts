@@ -20,10 +20,12 @@ function assumeCluster(option: OptionView): OptionView {
 export const needsCluster = (options: readonly Option[]): boolean =>
 	options.some(({needs}) => needs.includes(clusterAccess));
 
+export type Detail = string | {readonly command: string};
+
 /** Commands are never wrapped, so they can be pasted. */
 export function formatOptions(
 	options: readonly OptionView[],
-	describe: (option: Option, index: number) => readonly string[],
+	describe: (option: Option, index: number) => readonly Detail[],
 	output: Output,
 	label = safeLiteral('Options'),
 ): Lines {
@@ -33,7 +35,9 @@ export function formatOptions(
 			...wrapLine(option.heading, output, 2),
 			...indentLines([
 				...(option.command === null ? [] : [output.command(option.command)]),
-				...describe(option, index).flatMap(text => wrapLine(text, output, 4)),
+				...describe(option, index).flatMap(detail =>
+					typeof detail === 'string' ? wrapLine(detail, output, 4) : output.command(detail.command),
+				),
 			]),
 		]);
 	return lines.length === 0 ? [] : [label, ...indentLines(lines)];

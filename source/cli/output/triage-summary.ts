@@ -4,14 +4,14 @@ import {compact} from '../../shared/compact.ts';
 import {formatCount} from '../../shared/format.ts';
 import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth} from '../../shared/text-layout.ts';
-import {formatNeeds} from '../../triage/prerequisites.ts';
+import {splitNeeds} from '../../triage/prerequisites.ts';
 import {fitRows, listRows, type Row} from '../../triage/render/rows.ts';
 import {confidenceLabels, describeChecks, hasLead, isListed, listOptions} from '../../triage/render/view.ts';
 import type {Finding, Option, Triage} from '../../triage/types.ts';
 import {formatRow, formatRows} from './evidence.ts';
 import {formatFindingTeamNote, formatHeader, formatHealth} from './findings.ts';
 import {formatSection, joinBlocks, wrapLine, type Lines} from './layout.ts';
-import {formatOptions, needsCluster} from './options.ts';
+import {formatOptions, needsCluster, type Detail} from './options.ts';
 import type {Output} from './output.ts';
 
 /** The last line of a 24-line terminal is left for the prompt, unless the evidence is short of room. */
@@ -39,11 +39,14 @@ type Summary = {
 };
 
 /** Explains the first option. Every command keeps its prerequisites and high-risk warning. */
-const describeBriefly = ({risk, command, needs, effect}: Option, index: number): readonly string[] =>
-	compact([
-		needs.length > 0 && (index === 0 || command !== null) && `requires: ${formatNeeds(needs)}`,
-		(index === 0 || (risk === 'high' && command !== null)) && effect,
-	]);
+function describeBriefly({risk, command, needs, effect}: Option, index: number): readonly Detail[] {
+	const {steps, command: next} = splitNeeds(index === 0 || command !== null ? needs : []);
+	return [
+		...steps.map(step => `requires: ${step}`),
+		...(next === null ? [] : [{command: `then run: ${next}`}]),
+		...(index === 0 || (risk === 'high' && command !== null) ? [effect] : []),
+	];
+}
 
 /** Counts the blank line after each block, and the lines that a terminal adds by wrapping a command. */
 function measure(blocks: readonly Lines[], {columns}: Output): number {

@@ -91,7 +91,7 @@ const findUndecodableRecords = (summaries: readonly RecordSummary[]): readonly A
 						`${subject} (the latest) cannot be read: ${errorMessage} Helm skips it and treats an older revision as the latest.`,
 					] as const)
 				: (['undecodable', `${subject} cannot be read: ${errorMessage} Helm skips it.`] as const);
-		return createAnomaly(code, [summary], message);
+		return {...createAnomaly(code, [summary], message), detail: errorMessage};
 	});
 };
 

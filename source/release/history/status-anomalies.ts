@@ -37,8 +37,7 @@ export const findMultipleDeployedRevisions = (summaries: readonly RecordSummary[
 	const labeledDeployed = found
 		.filter(({labelStatus}) => labelStatus === 'deployed')
 		.map(({revision}) => revision ?? -1);
-	const message = [
-		`${capitalize(formatRevisionList(getRevisionNumbers(found)))} are marked deployed at the same time.`,
+	const detail = [
 		...mismatched.map(
 			({revision, labelStatus, status}) =>
 				`Revision ${revision}: label ${labelStatus ?? 'none'}, body ${status ?? 'none'}.`,
@@ -47,7 +46,8 @@ export const findMultipleDeployedRevisions = (summaries: readonly RecordSummary[
 			? 'None is labeled deployed, so Helm finds no deployed revision.'
 			: `Helm treats revision ${Math.max(...labeledDeployed)} as deployed.`,
 	].join(' ');
-	return [createAnomaly('several-deployed', found, message)];
+	const message = `${capitalize(formatRevisionList(getRevisionNumbers(found)))} are marked deployed at the same time. ${detail}`;
+	return [{...createAnomaly('several-deployed', found, message), detail}];
 };
 
 const explainsMissingDeployedRevision = (status: string | null): boolean =>
@@ -282,10 +282,9 @@ export const findLabelMismatches = (summaries: readonly RecordSummary[]): readon
 		const mismatches = (record.decoded?.mismatches ?? []).filter(
 			({body, label}) => label !== null && label !== body,
 		);
-		const message =
-			`${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.` +
-			describeMismatchImpact(new Set(mismatches.map(({field}) => field)));
-		return mismatches.length === 0 ? [] : [createAnomaly('label-mismatch', [summary], message)];
+		const detail = `${subject}: ${mismatches.map(describeRecordMismatch).join('; ')}.`;
+		const message = detail + describeMismatchImpact(new Set(mismatches.map(({field}) => field)));
+		return mismatches.length === 0 ? [] : [{...createAnomaly('label-mismatch', [summary], message), detail}];
 	});
 
 /**

@@ -57,7 +57,13 @@ export type AnomalyCode =
 	| 'no-info';
 
 /** A state in a release history that Helm could not have produced, or that will cause a failure later. */
-export type Anomaly = {readonly code: AnomalyCode; readonly revisions: readonly number[]; readonly message: string};
+export type Anomaly = {
+	readonly code: AnomalyCode;
+	readonly revisions: readonly number[];
+	readonly message: string;
+	/** The part of the message that the code does not imply. */
+	readonly detail?: string;
+};
 
 /** An interrupted `pending-*` revision that no longer locks the release, because revision `releasedBy` followed it. */
 type AbandonedPendingRevision = {readonly releasedBy: number};

@@ -115,8 +115,7 @@ export const buildRollbackOption = (
 	risk,
 	...buildRollbackCommand(facts, to, forceConflicts),
 	effect: [
-		`Helm creates revision ${(getLastRevision(facts.history)?.revision ?? to) + 1} from revision ${to}, ` +
-			'applies it and runs its rollback hooks.',
+		`Applies it as revision ${(getLastRevision(facts.history)?.revision ?? to) + 1} and runs its rollback hooks.`,
 		...(warning === null ? [] : [warning]),
 	].join(' '),
 	undo: 'Run another upgrade or rollback.',
@@ -250,7 +249,7 @@ export const buildMarkFailedOption = (facts: Facts, revision: number | null, bas
 	risk: 'medium',
 	...buildTriageCommand(facts, {action: 'unlock', strategy: 'failed'}),
 	effect:
-		`Marks revision ${revision} failed, which clears the lock. Live resources do not change. ` +
+		'Clears the lock. Live resources do not change. ' +
 		`The next upgrade starts from ${base === null ? `revision ${revision}` : `deployed revision ${base}`}.`,
 	undo: 'The undo action restores the record, unless the release has changed since.',
 	revision,

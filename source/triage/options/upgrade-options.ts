@@ -50,7 +50,7 @@ function explainMissingChart(
 	needed = listNeededSubcharts(release, []),
 ): string | null {
 	if (release.manifest.includes('helm.sh/depends-on/resource-groups')) {
-		return 'the stored one has sequencing annotations that no released Helm can apply';
+		return 'no released Helm can apply the stored one';
 	}
 
 	if (

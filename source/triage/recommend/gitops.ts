@@ -201,15 +201,17 @@ function adviseUnderFlux(facts: Facts, flux: FluxFacts, cause: Cause, advice: Ad
 	);
 	const status = summarizeFluxProblem(helmRelease, facts.now ?? 0) ?? `managed by Flux (${helmRelease.state})`;
 	const concernsEdits = cause.rule === 'drift' || cause.changes?.some(({revision}) => revision === null) === true;
-	const notes = [status, ...(concernsEdits || preferred?.id === 'fix' ? [describeDriftCorrection(flux)] : [])];
+	const where = formatHelmRelease(helmRelease);
+	const hasOwnFinding = helmRelease.state === 'stalled' || helmRelease.state === 'retrying';
+	const notes = [
+		{...createEvidence(status, where), ...(hasOwnFinding && {brief: null})},
+		...(concernsEdits || preferred?.id === 'fix' ? [createEvidence(describeDriftCorrection(flux), where)] : []),
+	];
 	return {
 		options,
 		recommended: first === undefined || first.id === 'inspect' ? null : first.id,
 		avoid: isInfo ? advice.avoid : [...listWarnings(facts, flux), ...advice.avoid],
-		evidence: [
-			...(advice.evidence ?? []),
-			...(isInfo ? [] : notes.map(note => createEvidence(note, formatHelmRelease(helmRelease)))),
-		],
+		evidence: [...(advice.evidence ?? []), ...(isInfo ? [] : notes)],
 	};
 }
 

@@ -1,18 +1,28 @@
 /** Turns the evidence into rows for a screen, each with a priority that decides whether there is room for it. */
-import {capitalize, formatCount, joinWithAnd} from '../../shared/format.ts';
+import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../shared/time.ts';
 import {formatResource} from '../causes/cause.ts';
+import {createEvidence} from '../causes/evidence.ts';
 import {formatChange} from '../changes.ts';
 import {maxErrorLength, shortenError} from '../detect/pods/crash-output.ts';
 import {isSameResource} from '../facts/workloads.ts';
-import type {Failure, Finding, LogGroup, ReleaseEvidence, ResourceReference, TimelineEvent, Triage} from '../types.ts';
+import type {
+	Evidence,
+	Failure,
+	Finding,
+	LogGroup,
+	ReleaseEvidence,
+	ResourceReference,
+	TimelineEvent,
+	Triage,
+} from '../types.ts';
 import {affectsUsers} from '../verdict.ts';
 
 const sectionLabels = [
 	'Impact',
-	'Evidence',
 	'Failing',
 	'Log',
+	'Evidence',
 	'Timeline',
 	'Settings',
 	'Beside',
@@ -269,6 +279,17 @@ function listSettingRows(scope: Scope): readonly Row[] {
 	];
 }
 
+/** Names the record or the user as the source, unless the text already does. */
+function formatEvidence({what, brief, where, revision, kind}: Evidence): string {
+	const hasSource = revision !== null || kind === 'statement';
+	const isNamed = what
+		.toLowerCase()
+		.split(where)
+		.slice(1)
+		.some(rest => !/^\d/u.test(rest));
+	return brief ?? (hasSource && !isNamed ? `${where}: ${what}` : what);
+}
+
 /** What the detector of a finding saw, apart from what the other sections show. */
 function listFindingRows(scope: Scope): readonly Row[] {
 	const {finding, evidence} = scope;
@@ -277,7 +298,8 @@ function listFindingRows(scope: Scope): readonly Row[] {
 	}
 
 	const isInFailing = evidence.failing.some(({type, path}) => type !== 'event' && isSubject(scope, path.at(-1)!));
-	const isCovered = ({kind, unready, what}: Finding['evidence'][number]): boolean =>
+	const isCovered = ({kind, unready, what, brief}: Evidence): boolean =>
+		brief === null ||
 		evidence.failing.some(({type, status}) => type === 'unready' && status.includes(what)) ||
 		kind === 'status' ||
 		(kind === 'log' && evidence.log.length > 0) ||
@@ -285,30 +307,20 @@ function listFindingRows(scope: Scope): readonly Row[] {
 		(unready !== undefined && evidence.failing.length > 0);
 	// The timeline has the blamed changes, unless they are to something that it does not cover.
 	const hasBlamed = evidence.timeline.some(({changes}) => changes.some(({isBlamed}) => isBlamed));
-	const changes = (hasBlamed ? [] : (finding.changes ?? [])).map(change => ({
-		what: formatChange(change),
-		where: '',
-		revision: null,
-		kind: undefined,
-	}));
+	const changes = (hasBlamed ? [] : (finding.changes ?? [])).map(change => createEvidence(formatChange(change)));
 	return [
 		...(isInFailing && affectsUsers(finding)
 			? []
 			: [{section: 'Impact', priority: 0, text: finding.meaning} as const]),
-		...[...changes, ...finding.evidence.filter(item => item.seen && !isCovered(item))].map(
-			({what, where, revision, kind}, index): Row => ({
-				section: 'Evidence',
-				priority:
-					kind === 'statement' || kind === 'activity'
-						? 0
-						: (finding.cause === undefined ? 0.4 : 1.2) * (index + 1),
-				text:
-					(revision === null && kind !== 'statement') || what.startsWith(capitalize(where))
-						? what
-						: `${where}: ${what}`,
-				revision,
-			}),
-		),
+		...[...changes, ...finding.evidence.filter(item => item.seen && !isCovered(item))].map((item, index): Row => ({
+			section: 'Evidence',
+			priority:
+				item.kind === 'statement' || item.kind === 'activity'
+					? 0
+					: (finding.cause === undefined ? 0.4 : 1.2) * (index + 1),
+			text: formatEvidence(item),
+			revision: item.revision,
+		})),
 	];
 }
 
@@ -341,7 +353,7 @@ export function listRows(triage: Triage, finding: Finding | undefined, isFull = 
 	return sectionLabels.flatMap(label => rows.filter(({section}) => section === label));
 }
 
-/** What fitting needs of a row. A front end can pass rows that it has redacted or labelled itself. */
+/** The fields that `fitRows` reads. It is looser than `Row`, because the UI adds sections and omits event details. */
 type FittedRow = Pick<Row, 'priority' | 'age' | 'text' | 'emphasis' | 'aside' | 'isChange'> & {
 	readonly section: string;
 	readonly event?: Pick<TimelineEvent, 'changes' | 'omitted'> | undefined;

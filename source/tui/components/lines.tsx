@@ -115,13 +115,10 @@ export const Line = memo(
 
 		const output =
 			spec.selected === true && spec.hasBar !== false
-				? styleSelectedLine(
-						[
-							...pieces.map(({text, tone}) => piece(draw(text), tone)),
-							gap(columns - measurePieces(pieces)),
-						],
-						palette,
-					)
+				? styleSelectedLine([
+						...pieces.map(({text, tone}) => piece(draw(text), tone)),
+						gap(columns - measurePieces(pieces)),
+					])
 				: styled;
 		return needsInkLayoutPattern.test(plain) ? (
 			<Text wrap="truncate">{output}</Text>

@@ -97,7 +97,8 @@ export function traceRemediation(facts: Facts, causes: readonly Cause[], search:
 			code: state === 'stalled' ? 'flux-retries-exhausted' : 'flux-retry-loop',
 			summary:
 				`Flux ${state === 'stalled' ? 'has stopped retrying' : 'is in a retry loop'} after ${attempts}` +
-				(changes.length === 0 ? '' : ` (${formatSpecChanges(changes, 2)})`) +
+				// The finding about a failing resource names the change itself.
+				(changes.length === 0 || failing !== current ? '' : ` (${formatSpecChanges(changes, 2)})`) +
 				`: ${current?.summary ?? shortenFluxError(facts, failure?.message ?? '')}`,
 			meaning,
 			...(current?.impact.level === 'outage' && {

@@ -55,8 +55,8 @@ export const detectHookFailed: Detector = facts => {
 			meaning: isPostHook
 				? "All resources were applied before this hook ran. The hook's own work may be incomplete."
 				: 'The hook ran before the new manifest, so Helm applied nothing. Any changes made by the hook remain.',
-			needs: `a fix for ${hook}: read and save its logs, fix the cause, and delete any finished leftover Job by name`,
-			effect: 'All hooks run again, so they must be idempotent.',
+			needs: `a fix for ${hook}`,
+			effect: 'All hooks run again, so they must be idempotent. Save the logs first, and delete any finished leftover Job.',
 			notChecked: 'the live Job, its pods and their logs',
 			avoid: [
 				'Do not use --no-hooks to skip a database migration.',

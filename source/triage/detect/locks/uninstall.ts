@@ -128,13 +128,16 @@ export const detectUninstallStuck: Detector = facts => {
 					).trim()
 				: 'First decide whether to remove or restore the release.',
 		evidence: [
-			createRecordEvidence(
-				last,
-				'uninstalling, last updated ' +
-					(age === null
-						? 'at an unknown time'
-						: `${formatShortDuration(age, 'sentence')} ago by the server's clock`),
-			),
+			{
+				...createRecordEvidence(
+					last,
+					'uninstalling, last updated ' +
+						(age === null
+							? 'at an unknown time'
+							: `${formatShortDuration(age, 'sentence')} ago by the server's clock`),
+				),
+				kind: 'status',
+			},
 			facts.clientDead === null
 				? null
 				: createEvidence(`the Helm client was declared dead: ${facts.clientDead}`, 'stated by you'),

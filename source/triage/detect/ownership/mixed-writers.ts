@@ -10,10 +10,10 @@ import {reportState, type ReleaseCauseInput} from '../../causes/cause.ts';
 import {describeDriftCorrection} from '../gitops/options.ts';
 import {createFailureCause, findOperationFailure, type OperationFailure} from '../operations/failure.ts';
 import {
+	buildStatusEvidence,
 	createEvidence,
 	createRecordEvidence,
 	createUncheckedEvidence,
-	summarizeDescription,
 } from '../../causes/evidence.ts';
 import {buildUpgradeOption} from '../../options/options.ts';
 import {toolDisplayNames} from '../../owners.ts';
@@ -162,7 +162,7 @@ const checkExternalOwners = ({owners, gitops}: Facts, last: Revision): MixedWrit
 						: "Make the change in the tool's source configuration."),
 				confidence: 'certain',
 				evidence: [
-					createRecordEvidence(last, `deployed: ${summarizeDescription(last)}`),
+					buildStatusEvidence(last),
 					...(gitops?.flux
 						? []
 						: [createUncheckedEvidence('whether the managing tool is paused', 'not read')]),
@@ -186,7 +186,7 @@ const checkCompetingWriters = (facts: Facts, last: Revision): MixedWritersSummar
 						writers.revision,
 						`last modified by ${writers.second}, after ${writers.first}`,
 					),
-					createRecordEvidence(last, `deployed: ${summarizeDescription(last)}`),
+					buildStatusEvidence(last),
 					createUncheckedEvidence('who runs the two programs', 'ask the pipeline owners'),
 				],
 			};
@@ -280,7 +280,10 @@ export const detectMixedWriters: Detector = facts => {
 			severity: 'info',
 			...summary,
 			evidence: [
-				createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
+				{
+					...createEvidence(`managed by ${toolDisplayNames[owner.tool]}: ${owner.mark}`, owner.where),
+					brief: owner.mark,
+				},
 				...summary.evidence,
 			],
 			avoid: ['Do not upgrade or roll back manually while the tool is active.'],

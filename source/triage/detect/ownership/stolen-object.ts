@@ -37,15 +37,18 @@ const describeKeepPolicy = ({keep}: OwnedObject): string => {
 	return `${stored}, and ${keep.live === true ? 'the' : 'no'} live keep policy protects it from deletion by an upgrade or rollback`;
 };
 
-const buildForeignOwnerEvidence = (object: OwnedObject): readonly Evidence[] => {
+const buildForeignOwnerEvidence = (object: OwnedObject, isInTitle: boolean): readonly Evidence[] => {
 	const {kind, name, address, owner, revisions} = object;
 	return [
-		createEvidence(
-			owner.kind === 'controller'
-				? `${kind}/${name} is owned by ${owner.by} and will be deleted with it`
-				: `${kind}/${name} has ownership metadata for ${formatResourceOwner(owner)}`,
-			address,
-		),
+		{
+			...createEvidence(
+				owner.kind === 'controller'
+					? `${kind}/${name} is owned by ${owner.by} and will be deleted with it`
+					: `${kind}/${name} has ownership metadata for ${formatResourceOwner(owner)}`,
+				address,
+			),
+			...(isInTitle && owner.kind !== 'controller' && {brief: null}),
+		},
 		...(owner.kind === 'other-release' ? [buildOtherReleaseEvidence(owner)] : []),
 		{
 			what: `included in ${formatRevisionList(revisions)} of this release; ${describeKeepPolicy(object)}`,
@@ -202,7 +205,9 @@ export const detectStolenResources: Detector = facts => {
 				: `${foreignOwned.length} resources now have another owner, but are still in this release`,
 		meaning: describeForeignOwnerImpact(confidence, ownerLabel, describeNextUpgrade(facts, foreignOwned)),
 		evidence: [
-			...foreignOwned.slice(0, maxListedForeignResources).flatMap(object => buildForeignOwnerEvidence(object)),
+			...foreignOwned
+				.slice(0, maxListedForeignResources)
+				.flatMap(object => buildForeignOwnerEvidence(object, foreignOwned.length === 1)),
 			...(foreignOwned.length > maxListedForeignResources
 				? [
 						createEvidence(

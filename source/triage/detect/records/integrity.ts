@@ -99,7 +99,10 @@ export const detectCorruptRecord: Detector = facts => {
 		summary: corruptionTitles[first.code]?.(first) ?? first.message,
 		meaning: describeCorruptionImpact(first, last, blocking),
 		evidence: [
-			...anomalies.map(anomaly => buildAnomalyEvidence(anomaly)),
+			...anomalies.map(anomaly => ({
+				...buildAnomalyEvidence(anomaly),
+				...(anomaly === first && {brief: anomaly.detail}),
+			})),
 			buildLatestRevisionEvidence(last),
 			buildDeployedEvidence(getDeployedRevision(history)),
 			...(broken === null ? [] : buildWriterEvidence(broken)),
@@ -199,7 +202,7 @@ export const detectRecordMismatch: Detector = facts => {
 				? 'Helm finds records by label but reads their status from the body, so it behaves inconsistently.'
 				: 'Upgrades work, but supersede only the highest revision. The others stay marked deployed.',
 		evidence: [
-			...anomalies.map(anomaly => buildAnomalyEvidence(anomaly)),
+			...anomalies.map(anomaly => ({...buildAnomalyEvidence(anomaly), brief: anomaly.detail})),
 			buildLatestRevisionEvidence(last),
 			buildDeployedEvidence(getDeployedRevision(history)),
 			...(last === null ? [] : buildWriterEvidence(last)),
@@ -212,7 +215,7 @@ export const detectRecordMismatch: Detector = facts => {
 						buildRepairOption(facts, {
 							fix: 'labels',
 							title: 'Make labels and body match',
-							effect: "Makes the record's body, labels and name consistent.",
+							effect: 'Edits only the release records. Live resources do not change.',
 							revision: null,
 							needs: needs === null ? null : `${needs}; helm-triage repair --fix=labels shows both`,
 						}),
@@ -222,7 +225,7 @@ export const detectRecordMismatch: Detector = facts => {
 							buildRepairOption(facts, {
 								fix: 'deployed',
 								title,
-								effect: 'Keeps one revision deployed and marks the others superseded. Live resources do not change.',
+								effect: 'Edits only the release records. Live resources do not change.',
 								revision: null,
 								needs,
 							}),

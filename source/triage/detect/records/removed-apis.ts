@@ -35,20 +35,28 @@ const describeReplacementApi = ({live, objects, successor}: RemovedApi): string 
 	return `it is replaced by ${successor.apiVersion}${objects.length === 0 ? '' : `, where ${liveStatus}`}`;
 };
 
-const buildRemovedApiEvidence = (removed: RemovedApi): readonly Evidence[] => [
-	createEvidence(
-		`the cluster no longer serves ${formatApiKind(removed)}; ${describeReplacementApi(removed)}`,
-		'API discovery',
-	),
-	{
-		what:
-			`used by ${formatRevisionList(removed.revisions)}` +
-			(removed.objects.length === 0 ? '' : `: ${formatNames(removed.objects)}`),
-		where: `revision ${removed.revisions[0]}`,
-		seen: true,
-		revision: removed.revisions[0] ?? null,
-	},
-];
+function buildRemovedApiEvidence(removed: RemovedApi, isInTitle: boolean): readonly Evidence[] {
+	const replacement = describeReplacementApi(removed);
+	const users =
+		`used by ${formatRevisionList(removed.revisions)}` +
+		(removed.objects.length === 0 ? '' : `: ${formatNames(removed.objects)}`);
+	return [
+		{
+			...createEvidence(
+				`the cluster no longer serves ${formatApiKind(removed)}; ${replacement}`,
+				'API discovery',
+			),
+			...(isInTitle && {brief: replacement}),
+		},
+		{
+			what: users,
+			brief: users,
+			where: `revision ${removed.revisions[0]}`,
+			seen: true,
+			revision: removed.revisions[0] ?? null,
+		},
+	];
+}
 
 /** Describes how the repair rewrites stored documents that use a removed API. */
 const describeApiMigration = (removed: RemovedApi): string =>
@@ -144,7 +152,7 @@ const checkRollbackTargetApis = (facts: Facts, last: Revision): readonly Cause[]
 			(alternative === null
 				? 'No older revision is a usable rollback target.'
 				: `Revision ${alternative} is the latest usable rollback target.`),
-		evidence: removed.slice(0, maxListedApis).flatMap(api => buildRemovedApiEvidence(api)),
+		evidence: removed.slice(0, maxListedApis).flatMap((api, index) => buildRemovedApiEvidence(api, index === 0)),
 		avoid: [
 			`Do not roll back to revision ${to}: Helm would fail to build the manifest and leave the release pending-rollback.`,
 		],
@@ -250,7 +258,7 @@ export const detectRemovedApi: Detector = facts => {
 		summary: formatRemovedApiTitle(last, removed),
 		meaning: describeRemovedApiImpact(impact, history.release.name),
 		evidence: [
-			...removed.slice(0, maxListedApis).flatMap(api => buildRemovedApiEvidence(api)),
+			...removed.slice(0, maxListedApis).flatMap((api, index) => buildRemovedApiEvidence(api, index === 0)),
 			pending === null ? buildStatusEvidence(last) : buildStatusAgeEvidence(pending, facts),
 		],
 		fixes: buildRemovedApiOptions(facts, impact),

@@ -195,11 +195,7 @@ export const detectLargeHistory: Detector = facts => {
 			'Helm reads every revision for each command. Nothing is broken, but list, upgrade and rollback ' +
 			'slow down and eventually time out.',
 		evidence: [
-			createRecordEvidence(
-				null,
-				`${formatInteger(revisions.length)} records; Helm keeps ${defaultHistoryMax} by default`,
-			),
-			sizes.length < revisions.length ? null : createRecordEvidence(null, `total payload: ${formatBytes(total)}`),
+			createRecordEvidence(null, `Helm keeps ${defaultHistoryMax} revisions by default`),
 			createRecordEvidence(oldest, `oldest record, created ${oldest.created ?? 'at an unknown time'}`),
 			biggest === undefined
 				? null

@@ -166,7 +166,7 @@ export const listMismatchEvidence = ({revision, mismatches: mismatched}: Mismatc
 	...mismatched.map(
 		entry =>
 			`${formatRepairRecordLabel(revision)}: ${describeLabelMismatch(entry)}` +
-			(entry.resolution.why.length === 0 ? '' : `; ${joinWithAnd(entry.resolution.why)}`),
+			(entry.resolution.why.length === 0 ? '' : `; ${entry.resolution.why.join('; ')}`),
 	),
 	...(isOwnerLabelMissing(revision)
 		? [`${formatRepairRecordLabel(revision)} has no owner=helm label, so Helm does not see it`]

@@ -4,7 +4,7 @@ import {formatReleaseAddress} from '../../../../release/address.ts';
 import {compact} from '../../../../shared/compact.ts';
 import {capitalize, formatCount} from '../../../../shared/format.ts';
 import {formatShortDuration} from '../../../../shared/time.ts';
-import {formatNeeds} from '../../../../triage/prerequisites.ts';
+import {splitNeeds} from '../../../../triage/prerequisites.ts';
 import {listRows, type Row} from '../../../../triage/render/rows.ts';
 import {confidenceLabels, describeChecks, getHealthVerdict} from '../../../../triage/render/view.ts';
 import type {Finding, Triage} from '../../../../triage/types.ts';
@@ -140,7 +140,7 @@ function describeLine(state: ReleaseState, line: TriageLine | undefined, now: nu
 		return [describeWait(state, now)];
 	}
 
-	return compact([needs.length > 0 && `Requires ${formatNeeds(needs, uiVocabulary)}.`, effect]);
+	return [...splitNeeds(needs, uiVocabulary).steps.map(step => `Requires ${step}.`), effect];
 }
 
 function selectChoices(state: ReleaseState, now: number): Pick<TriageModel, 'options' | 'detail' | 'command' | 'also'> {
@@ -152,7 +152,8 @@ function selectChoices(state: ReleaseState, now: number): Pick<TriageModel, 'opt
 		options: toChoices(lines.filter(({kind}) => kind !== 'finding')),
 		also: toChoices(lines.filter(({kind}) => kind === 'finding')),
 		detail: describeLine(state, selected, now),
-		command: selected?.kind === 'option' ? selected.option.command : null,
+		command:
+			selected?.kind === 'option' ? (selected.option.command ?? splitNeeds(selected.option.needs).command) : null,
 	};
 }
 
