@@ -3,7 +3,9 @@ import path from 'node:path';
 import process from 'node:process';
 import {describe, expect, it, vi} from 'vitest';
 import {runCli} from '../cli/host.ts';
+import {emptyList, finishedRun, offline, option, planVerdict, question} from '../support/ui/conditions.ts';
 import {open, type Driver} from '../support/ui/drive.ts';
+import {notice} from '../support/ui/messages.ts';
 import {startFaultProxy} from './harness/fault-proxy.ts';
 import {openClusterSession} from './harness/session.ts';
 import {inTrial, isFullRun, sample} from './harness/start-trial.ts';
@@ -55,7 +57,7 @@ it.each(sample(majors.toReversed()))(
 	async major =>
 		inTrial(async trial => {
 			const ui = await openUi(trial, major);
-			await ui.see('No Helm releases found', '● live');
+			await ui.see(emptyList, '● live');
 			await Promise.all([deploy(trial, major, 'api'), deploy(trial, major, 'web')]);
 			await seeRows(ui, /working +\S+api +deployed +1\/1.*\n +working +\S+web/v);
 
@@ -63,19 +65,19 @@ it.each(sample(majors.toReversed()))(
 			await seeRows(ui, /PROBLEM *\n▸ blocked +\S+web +deployed +1\/1 +2 .*crash loop/v);
 
 			ui.press('open');
-			await ui.see('1 Triage', 'CrashLoopBackOff', 'web:1.8', 'web:1.9', 'Roll back to revision 1');
+			await ui.see('1 Triage', 'CrashLoopBackOff', 'web:1.8', 'web:1.9', option('rollback', 1));
 			ui.press('logs');
 			await ui.gone('1 Triage');
 			await ui.see('connecting to db.example.test', 'fatal: cannot reach the database');
 			ui.press('back');
-			await ui.see('Roll back to revision 1');
+			await ui.see(option('rollback', 1));
 
 			ui.press('open');
-			await ui.see('Preflight passed', 'r run');
+			await ui.see(planVerdict('go'), 'r run');
 			ui.press('run');
-			await ui.see('Type the release name');
+			await ui.see(question);
 			ui.type('web\r');
-			await ui.see('Rolled back web to revision 1');
+			await ui.see(finishedRun, 'revision 1');
 			ui.press('back');
 			await ui.see('1 Triage');
 			ui.press('back');
@@ -122,7 +124,7 @@ describe('the UI under faults', () => {
 			await ui.see('✔ working', 'Checked');
 
 			await proxy.stop();
-			await ui.see('offline since', 'current health is unknown');
+			await ui.see(offline, 'offline', 'unknown');
 			ui.press('back');
 			await ui.see('Reconnecting:');
 			await ui.gone('working');

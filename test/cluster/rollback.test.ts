@@ -1,6 +1,7 @@
 import process from 'node:process';
 import {afterAll, beforeAll, describe, expect, inject, it} from 'vitest';
 import type {ProcessResult} from '../cli/bundle.ts';
+import {finding, finishedRun, option, planVerdict, question, resultWatch} from '../support/ui/conditions.ts';
 import {open} from '../support/ui/drive.ts';
 import {getBundle} from './harness/built.ts';
 import {helmHistory} from './harness/helm-history.ts';
@@ -50,20 +51,20 @@ describe.concurrent.each(majors)('killed upgrade with Helm %i', major => {
 			ui.type('screen\r');
 			await ui.see('1 of 2');
 			ui.press('open');
-			await ui.see('Is its Helm client still running?');
+			await ui.see(finding('operation-in-progress'));
 			// The lock is only seconds old, so it counts as held until the user confirms that Helm is dead.
 			ui.press('client-dead');
-			await ui.see('Is the Helm client that wrote revision 2');
+			await ui.see(question, 'revision 2');
 			ui.type('it was killed by this test\r');
-			await ui.see('Upgrade to revision 2 was interrupted', 'Roll back to revision 1');
+			await ui.see(finding('stale-upgrade-lock'), option('rollback', 1));
 			ui.press('open');
-			await ui.see('Preflight passed', 'to revision 1', 'Deployment/screen');
+			await ui.see(planVerdict('go'), 'to revision 1', 'Deployment/screen');
 			ui.press('run');
-			await ui.see('Type the release name');
+			await ui.see(question);
 			ui.type('screen\r');
-			await ui.see('Helm has exited');
+			await ui.see(resultWatch);
 			ui.press('skip-watch');
-			await ui.see('Rolled back screen to revision 1', '3 deployed');
+			await ui.see(finishedRun, 'revision 1', '3 deployed');
 			expect(await recordStatus(trial, 'screen', 3)).toBe('deployed');
 		} finally {
 			await ui.close();

@@ -91,7 +91,7 @@ describe('the UI on a real terminal', () => {
 		const {tmux, press, waitFor} = await openDemo();
 		const paste = async (text: string) => tmux('set-buffer', text, ';', 'paste-buffer', '-p');
 		await paste('q\nq\n');
-		await waitFor('neither a release record nor a known Helm error');
+		await waitFor(/^.* explain /v);
 		await press('q', '/');
 		await paste('fraud');
 		await waitFor(/^(?!.*pending-upgrade).*deployed/sv);

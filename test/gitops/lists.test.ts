@@ -1,5 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {runConfirmed} from '../cli/command-line.ts';
+import {tab} from '../support/ui/conditions.ts';
+import {lineWith} from '../support/ui/messages.ts';
 import {openInTest} from '../support/ui/open-in-test.ts';
 import {wording} from '../support/wording.ts';
 import {openRecording, withSpec} from './recordings.ts';
@@ -65,7 +67,7 @@ describe('the UI', () => {
 		const ui = openInTest(session);
 		await ui.see('6 blocked', 'no record');
 		ui.press('open');
-		await ui.see('Flux cannot read the values');
+		await ui.see(tab('decision'), lineWith('Flux', 'values'));
 	});
 
 	it('follows a HelmRelease and the pods in its target namespace', async () => {

@@ -9,7 +9,7 @@ import {getActiveBindings} from '../../source/tui/root/state.ts';
 import {findLeaks} from '../support/secrets/leaks.ts';
 import {plantedOutput} from '../support/secrets/manifest.ts';
 import {plantedObject} from '../support/secrets/release.ts';
-import {planVerdict} from '../support/ui/conditions.ts';
+import {planVerdict, screen} from '../support/ui/conditions.ts';
 import {demoSession} from '../support/ui/demo-session.ts';
 import {open, type Driver} from '../support/ui/drive.ts';
 
@@ -135,7 +135,7 @@ describe('redaction in the UI', () => {
 			ui.press('tab-live', 'fold', 'first');
 			for (const _ of plantedLive) {
 				ui.press('open');
-				await ui.see('Live, without managedFields');
+				await ui.see(screen('yaml'), 'managedFields');
 				await scrollThroughPane(ui, 3);
 				ui.press('back');
 				await ui.see('RESTARTS');

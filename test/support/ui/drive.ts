@@ -1,4 +1,5 @@
 /** Drives the real terminal UI as a user would. Waits for rendered output instead of fixed delays. */
+import {setImmediate as nextTurn} from 'node:timers/promises';
 import type {Session} from '../../../source/session/types.ts';
 import type {ExitCode} from '../../../source/shared/result.ts';
 import type {SafeText} from '../../../source/shared/safe-text.ts';
@@ -17,6 +18,7 @@ export type Expectation = string | Condition;
 
 export type Driver = {
 	readonly terminal: VirtualTerminal;
+	readonly holds: (expected: Expectation) => boolean;
 	/** Waits until all of these hold. */
 	readonly see: (...expectations: readonly Expectation[]) => Promise<void>;
 	/** Waits until none of these holds. */
@@ -94,7 +96,7 @@ export const open = (
 	const holds = (expected: Expectation): boolean =>
 		typeof expected === 'string'
 			? screen().includes(draw(expected as SafeText))
-			: state !== null && expected.isMet(state);
+			: state !== null && expected.isMet(state, terminal.rows());
 
 	const until = async (what: string, condition: () => boolean): Promise<void> =>
 		new Promise((resolve, reject) => {
@@ -129,9 +131,7 @@ export const open = (
 	/** Waits until nothing has been written for several turns of the event loop. */
 	const settle = async (): Promise<void> => {
 		for (let quiet = 0, {length} = terminal.written(); quiet < 10; quiet++) {
-			await new Promise(resolve => {
-				setImmediate(resolve);
-			});
+			await nextTurn();
 			await new Promise(resolve => {
 				setTimeout(resolve, 1);
 			});
@@ -144,8 +144,11 @@ export const open = (
 		}
 	};
 
-	/** A state is reached before it is drawn. */
-	const awaitFrame = async (expectations: readonly Expectation[]): Promise<void> => {
+	const waitFor = async (what: string, expectations: readonly Expectation[], shouldHold: boolean): Promise<void> => {
+		// Lets the UI read the keys that were just sent, so that the state before them does not count.
+		await nextTurn();
+		await until(what, () => expectations.every(expected => holds(expected) === shouldHold));
+		// A state is reached before it is drawn.
 		if (expectations.some(expected => typeof expected !== 'string')) {
 			await settle();
 		}
@@ -153,16 +156,15 @@ export const open = (
 
 	return {
 		terminal,
+		holds,
 		async see(...expectations) {
-			await until(describeAll(expectations), () => expectations.every(expected => holds(expected)));
-			await awaitFrame(expectations);
+			await waitFor(describeAll(expectations), expectations, true);
+			for (const expected of expectations.filter(item => typeof item !== 'string')) {
+				expected.onDrawn?.(state!, terminal.rows());
+			}
 		},
 		async gone(...expectations) {
-			await until(
-				`${describeAll(expectations)} to disappear`,
-				() => !expectations.some(expected => holds(expected)),
-			);
-			await awaitFrame(expectations);
+			await waitFor(`${describeAll(expectations)} to disappear`, expectations, false);
 		},
 		press(...commands) {
 			for (const verb of commands) {

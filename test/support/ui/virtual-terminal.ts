@@ -35,6 +35,7 @@ export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 	const listeners = new Set<() => void>();
 	let written = '';
 	let raw = false;
+	let visibleRows: readonly string[] | null = null;
 
 	const stdout = Object.assign(
 		new Writable({
@@ -42,6 +43,7 @@ export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 			write(data: string, _encoding, done) {
 				written += data;
 				terminal.write(data, () => {
+					visibleRows = null;
 					done();
 					for (const listener of listeners) {
 						listener();
@@ -66,10 +68,11 @@ export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 		stdin: stdin as unknown as NodeJS.ReadStream,
 		rows() {
 			const {active} = terminal.buffer;
-			return Array.from(
+			visibleRows ??= Array.from(
 				{length: terminal.rows},
 				(_, row) => active.getLine(active.baseY + row)?.translateToString(true) ?? '',
 			);
+			return visibleRows;
 		},
 		written: () => written,
 		onDrawn(listener) {
@@ -83,6 +86,7 @@ export const virtualTerminal = (size: TerminalSize): VirtualTerminal => {
 		},
 		resize({columns, rows}) {
 			terminal.resize(columns, rows);
+			visibleRows = null;
 			Object.assign(stdout, {columns, rows});
 			stdout.emit('resize');
 		},

@@ -1,11 +1,19 @@
 import {
+	anyPlan,
+	finding,
 	finishedRun,
+	groupMembers,
 	heldLock,
+	modal,
 	option,
 	planVerdict,
 	question,
+	recordPart,
 	releaseList,
+	resultWatch,
 	runningHelm,
+	screen,
+	tab,
 	workingRelease,
 } from './conditions.ts';
 import type {Driver, Expectation} from './drive.ts';
@@ -16,7 +24,8 @@ export type Capture = (name: string) => Promise<void>;
 /** Opens a release from the list by its name. */
 export const openRelease = async (ui: Driver, name: string): Promise<void> => {
 	ui.press('filter');
-	ui.type(`${'\u{7F}'.repeat(40)}${name}\r`);
+	ui.key('ctrl-u');
+	ui.type(`${name}\r`);
 	await ui.see('1 of 23', name);
 	ui.press('open');
 	await ui.see('1 Triage', name.split('/')[1]!);
@@ -27,25 +36,27 @@ export const backToList = async (ui: Driver): Promise<void> => {
 	await ui.see('RELEASE', 'REV');
 };
 
-/** Advances the clock in small steps until the text appears, so that displayed durations are deterministic. */
-export const passUntil = async (ui: Driver, clock: ManualClock, text: string): Promise<void> => {
+/** Advances the clock in small steps until the expectation holds, so that displayed durations are deterministic. */
+export const passUntil = async (ui: Driver, clock: ManualClock, expected: Expectation): Promise<void> => {
 	const deadline = clock.now() + 120_000;
-	for (let frame = await ui.frame(); !frame.includes(text) && clock.now() < deadline; frame = await ui.frame()) {
+	await ui.frame();
+	while (!ui.holds(expected) && clock.now() < deadline) {
 		await clock.pass(250);
+		await ui.frame();
 	}
 
-	await ui.see(text);
+	await ui.see(expected);
 };
 
 const visitTriageScreens = async (ui: Driver, capture: Capture): Promise<void> => {
 	const decisions: ReadonlyArray<readonly [string, string, Expectation]> = [
 		['decision-held', 'shop/cart', heldLock],
-		['decision-unreadable', 'legacy/crm', 'cannot be decoded'],
-		['decision-mismatch', 'legacy/billing', 'Labels and body disagree'],
-		['decision-rollback-stuck', 'data/postgres', 'did not finish'],
+		['decision-unreadable', 'legacy/crm', finding('corrupt-record')],
+		['decision-mismatch', 'legacy/billing', finding('ledger-mismatch')],
+		['decision-rollback-stuck', 'data/postgres', finding('pending-rollback')],
 		['decision-owned-by-flux', 'monitoring/prometheus', 'Flux'],
-		['decision-several-deployed', 'shop/checkout', 'are marked deployed'],
-		['decision-uninstalled', 'batch/reports', 'history kept'],
+		['decision-several-deployed', 'shop/checkout', finding('ledger-mismatch')],
+		['decision-uninstalled', 'batch/reports', finding('uninstalled-kept')],
 		['decision-healthy', 'shop/catalog', workingRelease],
 	];
 	for (const [name, release, expected] of decisions) {
@@ -61,7 +72,7 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see(option('rollback', 1));
 	await capture('decision');
 	for (const [command, name, text] of [
-		['fold', 'finding', 'All evidence'],
+		['fold', 'finding', screen('evidence')],
 		['rules', 'runbook', 'SITUATION'],
 		['namespace', 'namespaces', 'Namespace:'],
 		['events', 'events', 'event'],
@@ -79,28 +90,28 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('WHEN', 'Install complete');
 	await capture('history');
 	ui.press('machine');
-	await ui.see('Transitions by revision');
+	await ui.see(modal('machine'));
 	await capture('machine');
 	ui.press('back');
 	ui.press('tab-record');
 	await ui.see('user-supplied', 'mode');
 	await capture('values');
 	ui.press('all');
-	await ui.see('Computed values');
+	await ui.see(recordPart('values', 2));
 	await capture('values-computed');
 	ui.press('part-manifest');
-	await ui.see('Manifest of revision 2', 'kind: Secret');
+	await ui.see(recordPart('manifest', 2), 'kind: Secret');
 	ui.press('filter');
 	ui.type('image\r');
 	await ui.see('match 1 of');
 	await capture('manifest-search');
 	ui.press('part-metadata');
-	await ui.see('Metadata of revision 2');
+	await ui.see(recordPart('metadata', 2));
 	await capture('record');
 	await backToList(ui);
 	await openRelease(ui, 'payments/ledger');
 	ui.press('part-hooks');
-	await ui.see('Hooks of revision 2', '# events:');
+	await ui.see(recordPart('hooks', 2), '# events:');
 	await capture('hooks');
 	ui.press('part-order');
 	await ui.see('[Order]', 'Job/');
@@ -124,10 +135,10 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await ui.see('by-hand');
 	await capture('drift');
 	ui.press('open');
-	await ui.see('Keep the edit of ConfigMap/orders-config');
+	await ui.see(screen('repairs'), 'ConfigMap/orders-config');
 	await capture('drift-options');
 	ui.press('back');
-	await ui.see('revert or keep…');
+	await ui.see(tab('drift'));
 	ui.press('next', 'next', 'next', 'fold', ...Array.from({length: 8}, () => 'down' as const));
 	await ui.see('Ignored: ');
 	await capture('drift-unfolded');
@@ -154,15 +165,15 @@ const visitTabs = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'data/kafka');
 	await ui.see(option('mark-failed'));
 	ui.press('open');
-	await ui.see('mark failed', 'Preflight');
+	await ui.see('mark failed', anyPlan);
 	await capture('plan-unlock');
 	ui.press('back');
 	await ui.see('Triage');
 	await backToList(ui);
 	await openRelease(ui, 'legacy/crm');
-	await ui.see('cannot be decoded');
+	await ui.see(finding('corrupt-record'));
 	ui.press('tab-record');
-	await ui.see('Metadata of revision 2', 'at byte');
+	await ui.see(recordPart('metadata', 2), 'byte');
 	await capture('record-unreadable');
 	ui.press('tab-history');
 	await ui.see('unreadable');
@@ -195,10 +206,10 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 	await ui.see(planVerdict('go'));
 	await capture('plan');
 	ui.press('options');
-	await ui.see('esc cancel');
+	await ui.see(modal('options'));
 	await capture('plan-options');
 	ui.press('back');
-	await ui.gone('esc cancel');
+	await ui.gone(modal('options'));
 	ui.press('run');
 	await ui.see(question);
 	ui.type('ap');
@@ -208,7 +219,7 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 	await ui.see(runningHelm, 'helm rollback');
 	await capture('run');
 	await clock.pass(10_000);
-	await ui.see('Helm has exited', '3 deployed');
+	await ui.see(resultWatch, '3 deployed');
 	await capture('run-watch');
 	ui.press('skip-watch');
 	await ui.see(finishedRun, 'revision 1');
@@ -224,7 +235,8 @@ const rollBack = async (ui: Driver, clock: ManualClock, capture: Capture): Promi
 /** Toggles the mark on a release in the list. */
 const markRelease = async (ui: Driver, name: string): Promise<void> => {
 	ui.press('filter');
-	ui.type(`${'\u{7F}'.repeat(40)}${name}\r`);
+	ui.key('ctrl-u');
+	ui.type(`${name}\r`);
 	await ui.see(`/ ${name}`);
 	ui.press('mark', 'back');
 	await ui.gone(`/ ${name}`);
@@ -249,9 +261,9 @@ const rollBackGroup = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	await ui.see(question);
 	await capture('group-confirm');
 	ui.type('2 releases in legacy and search\r');
-	await ui.see('is being rolled back');
+	await ui.see(groupMembers('running'));
 	await capture('group-run');
-	await passUntil(ui, clock, 'Rolled back 2 releases');
+	await passUntil(ui, clock, finishedRun);
 	await capture('group-done');
 	ui.press('back');
 	await ui.see('RELEASE', '2 marked');
@@ -261,12 +273,12 @@ const rollBackGroup = async (ui: Driver, clock: ManualClock, capture: Capture): 
 
 const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'shop/checkout');
-	await ui.see('are marked deployed');
+	await ui.see(finding('ledger-mismatch'));
 	ui.press('repair');
-	await ui.see('Available repairs', 'Keep revision 3 deployed');
+	await ui.see(screen('repairs'), 'revision 3');
 	await capture('repairs');
 	ui.press('open');
-	await ui.see(planVerdict('go'), 'repair: keep one deployed');
+	await ui.see(planVerdict('go'), 'repair');
 	await capture('plan-repair');
 	ui.press('run');
 	ui.type('checkout\r');
@@ -274,18 +286,18 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 	await capture('run-repair');
 	await clock.pass(1000);
 	ui.press('undo');
-	await ui.see(planVerdict('go'), 'Reverts the changes');
+	await ui.see(planVerdict('go'), 'restore');
 	await capture('plan-undo');
 	ui.press('back');
 	await ui.see(finishedRun);
 	ui.press('back');
-	await ui.see('No repairs are available');
+	await ui.see(screen('repairs'));
 	ui.press('back');
 	await ui.see('1 Triage');
 	ui.press('tab-history');
 	await ui.see('WHEN');
 	ui.press('undo');
-	await ui.see('Backups of');
+	await ui.see(screen('backups'));
 	await capture('backups');
 	ui.press('back');
 	await ui.see('2 History', 'WHEN');
@@ -294,7 +306,7 @@ const repairAndUndo = async (ui: Driver, clock: ManualClock, capture: Capture): 
 
 const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> => {
 	await openRelease(ui, 'preview/web-pr-1482');
-	await ui.see('The uninstall did not finish');
+	await ui.see(finding('uninstall-stuck'));
 	ui.press('uninstall');
 	await ui.see(planVerdict('stop'), 'finalizer-may-hang');
 	await capture('plan-uninstall');
@@ -304,15 +316,15 @@ const visitOtherActions = async (ui: Driver, capture: Capture): Promise<void> =>
 	await openRelease(ui, 'shop/catalog');
 	await ui.see(workingRelease);
 	ui.press('undo');
-	await ui.see('Nothing to undo');
+	await ui.see(screen('backups'));
 	await capture('backups-none');
 	ui.press('back');
 	await ui.see('1 Triage');
 	ui.press('adopt');
-	await ui.see('Adopt existing resources');
+	await ui.see(modal('adopt'));
 	await capture('adopt-question');
 	ui.key('escape');
-	await ui.gone('Adopt existing resources');
+	await ui.gone(modal('adopt'));
 	await backToList(ui);
 };
 
@@ -324,18 +336,18 @@ export const visitAllScreens = async (ui: Driver, clock: ManualClock, capture: C
 	await clock.pass(200);
 	await capture('releases');
 	ui.press('changes');
-	await ui.see('in the last 1h', 'payments/api rev 2');
+	await ui.see(screen('changes'), '1h', 'payments/api rev 2');
 	await capture('changes');
 	ui.press('back');
 	await ui.see('q quit');
 	ui.press('help');
-	await ui.see('Keys: release list');
+	await ui.see(modal('help'));
 	await capture('help');
 	ui.press('back');
 	await ui.see('RELEASE');
 	ui.press('palette');
 	ui.type('so');
-	await ui.see('sort: worst first');
+	await ui.see(modal('palette'), 'sort');
 	await capture('palette');
 	ui.press('back');
 	await ui.see('RELEASE');

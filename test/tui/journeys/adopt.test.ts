@@ -1,7 +1,8 @@
 import {describe, expect, it} from 'vitest';
 import {buildRevisionRecord, configMaps} from '../../actions/plan/release.ts';
-import {finishedRun, planVerdict} from '../../support/ui/conditions.ts';
+import {finishedRun, modal, planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
+import {inputError, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const unownedConfigMap = {apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'loose'} as const;
@@ -52,9 +53,9 @@ describe('adopt in the UI', () => {
 		ui.press('open');
 		await ui.see('1 Triage', '● live');
 		ui.press('adopt');
-		await ui.see('Adopt existing resources into a release');
+		await ui.see(modal('adopt'));
 		ui.type('loose\r');
-		await ui.see('"loose" is not a valid resource reference');
+		await ui.see(inputError('loose'));
 		ui.key('ctrl-u');
 		ui.type('cm/loose\r');
 		await ui.see(planVerdict('go'), 'ConfigMap/loose', 'meta.helm.sh/release-name', 'H keep on uninstall');
@@ -65,12 +66,12 @@ describe('adopt in the UI', () => {
 		expect(isAdopted()).toBe(false);
 		ui.press('run');
 		ui.type('web\r');
-		await ui.see('Adopted cm/loose into web', 'Nothing was deployed.', 'Z undo');
+		await ui.see(finishedRun, 'cm/loose', 'Z undo', screenText);
 		expect(isAdopted()).toBe(true);
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		await clock.pass(1000);
 		ui.press('undo');
-		await ui.see(planVerdict('go'), 'Reverts the changes made by the adoption');
+		await ui.see(planVerdict('go'), screenText);
 		ui.press('run');
 		ui.type('web\r');
 		await ui.see(finishedRun);

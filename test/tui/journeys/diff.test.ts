@@ -1,7 +1,9 @@
 import {describe, it} from 'vitest';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
+import {screen} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {lineWith, notice, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const defaultSize: TerminalSize = {columns: 80, rows: 24};
@@ -24,19 +26,14 @@ describe.each([
 	it('compares two marked revisions and lists image changes first', async () => {
 		const release = await openHistory('image-changed-helm4', size);
 		release.press('mark');
-		await release.see(
-			'▸*  2',
-			'Marked revision 2. The diff now compares with it.',
-
-			'space unmark',
-		);
+		await release.see('▸*  2', notice('revision 2'), 'space unmark');
 		release.press('down');
 		await release.see('space diff rev 2');
 		release.press('mark');
 		await release.see(
 			'revision 1 vs. 2',
 			'Revision 1 → 2',
-			'4 resources: 1 changed, 3 unchanged; 2 values changed',
+			lineWith('4 resources', '1 changed', '3 unchanged', '2 values'),
 			'▸ Images',
 			'web:1.8.0 → web:gone',
 			'User-supplied values',
@@ -46,7 +43,7 @@ describe.each([
 		await release.see('▸   + fate:  pull');
 		release.press('filter');
 		release.type('checksum\r');
-		await release.see('match 1 of 1 for checksum');
+		await release.see(lineWith('1 of 1', 'checksum'));
 		release.press('all');
 		await release.see('Computed values', 'u user values');
 		release.press('back');
@@ -72,7 +69,7 @@ describe('History tab', () => {
 		release.press('back');
 		await release.see('2 History');
 		release.press('down', 'diff');
-		await release.see('Unavailable: the history has no older revision.');
+		await release.see(refusal('diff'));
 	});
 
 	it('explains why a corrupt revision cannot be compared', async () => {
@@ -80,14 +77,9 @@ describe('History tab', () => {
 		release.press('last');
 		await release.see('unreadable');
 		release.press('first', 'mark', 'last', 'mark');
-		await release.see(
-			'revision 1 vs. 3',
-			'Cannot decode the release record of api revision 1',
-			'Restore the record',
-			'from a backup',
-		);
+		await release.see('revision 1 vs. 3', screen('diff'), screenText);
 		await release.gone('] next');
 		release.press('next');
-		await release.see('Unavailable: the diff has not loaded.');
+		await release.see(refusal('next'));
 	});
 });

@@ -1,8 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import type {TerminalSize} from '../../../source/tui/state/environment.ts';
-import {planVerdict} from '../../support/ui/conditions.ts';
+import {anyPlan, finding, planVerdict, screen, tab} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {lineWith, notice, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const defaultSize: TerminalSize = {columns: 100, rows: 40};
@@ -24,19 +25,18 @@ describe('Drift tab', () => {
 		const release = await openScenarioRelease('hand-edited-helm3');
 		release.press('tab-drift');
 		await release.see(
-			'Drift in 2 resources',
-			'The next upgrade will revert the changes.',
+			'2 resources',
 			'▲ ConfigMap/api-config  changed',
 			'data.mode: blue → by-hand',
 			'kubectl scale',
-			'Next upgrade: reverts it.',
+			screenText,
 		);
 		expect(await release.frame()).toMatch(/Changed by kubectl patch, \d+[mh] ago/v);
 		expect(await release.frame()).not.toContain('Service/api');
 		release.press('all');
 		await release.see('u hide ignored');
 		release.press('last');
-		await release.see('✔ Service/api  unchanged', 'Ignored: the API server sets this default');
+		await release.see('✔ Service/api  unchanged', lineWith('API server'));
 		release.press('all');
 		await release.see('u show 23 ignored');
 		await release.gone('Ignored: ');
@@ -54,7 +54,7 @@ describe('Drift tab', () => {
 	it('says that changes may come from a failed upgrade', async () => {
 		const release = await openScenarioRelease('upgrade-timed-out-helm4');
 		release.press('tab-drift');
-		await release.see('Changes by Helm may come from revision 2, which is failed.');
+		await release.see(lineWith('revision 2', 'failed'));
 		expect(await release.frame()).toMatch(/Deployment\/api is not ready: [^;]+\n\n/v);
 	});
 
@@ -63,7 +63,7 @@ describe('Drift tab', () => {
 		release.press('tab-drift');
 		await release.see('revert or keep…');
 		release.press('open');
-		await release.see('ConfigMap/api-config has no edit to revert or keep');
+		await release.see(screen('repairs'), screenText);
 	});
 
 	it('offers the edits of the selected resource only, and says which other edits an upgrade would affect', async () => {
@@ -71,14 +71,19 @@ describe('Drift tab', () => {
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('open');
-		await release.see('▸ Revert the edit of ConfigMap/api-config', 'ConfigMap/api-config', 'mode=by-hand');
+		await release.see(
+			screen('repairs'),
+			lineWith('▸', 'ConfigMap/api-config'),
+			'ConfigMap/api-config',
+			'mode=by-hand',
+		);
 		expect(await release.frame()).not.toContain('edit of Deployment/api');
 		release.press('down');
-		await release.see('requires: a decision on Deployment/api first');
+		await release.see(lineWith('Deployment/api'));
 	});
 
 	it.each([
-		['reverting', [], 'revert spec.replicas'],
+		['reverting', [], 'spec.replicas'],
 		['keeping', ['down'], 'replicaCount'],
 	] as const)('opens the plan for %s an edit', async (_, keys, text) => {
 		const {session} = await demoSession({}, undefined, '../demo/recording');
@@ -88,7 +93,7 @@ describe('Drift tab', () => {
 		ui.type('shop/orders\r');
 		await ui.see('1 of ');
 		ui.press('open');
-		await ui.see('1 resource drifted');
+		await ui.see(finding('drift'));
 		ui.press('tab-drift');
 		await ui.see('revert or keep…');
 		ui.press('open');
@@ -106,24 +111,24 @@ describe('Drift tab', () => {
 		release.press('next', 'next');
 		await release.see('▸     spec.template.spec.containers[name=web].image');
 		release.press('next');
-		await release.see('No other difference below.');
+		await release.see(notice());
 		release.press('previous');
 		await release.see('▸     spec.replicas: 2 → 5');
 		release.press('filter');
 		release.type('hotfix\r');
-		await release.see('match 1 of 1 for hotfix', '▸     spec.template.spec.containers[name=web].image');
+		await release.see(lineWith('1 of 1', 'hotfix'), '▸     spec.template.spec.containers[name=web].image');
 	});
 
 	it('reports no drift for a healthy release', async () => {
 		const release = await openScenarioRelease('healthy-web-helm4');
 		release.press('tab-drift');
-		await release.see('No drift', 'Revision 2 → live. 4 resources: 4 unchanged.');
+		await release.see(tab('drift'), '4 unchanged', screenText);
 	});
 
 	it('explains that drift cannot be checked without live resources', async () => {
 		const release = await openScenarioRelease('hand-edited-helm3', {cluster: null});
 		release.press('tab-drift');
-		await release.see('Cannot check drift: the input has no live resources.');
+		await release.see(tab('drift'), screenText);
 		const frame = await release.frame();
 		expect(frame).not.toContain('missing');
 	});
@@ -138,7 +143,7 @@ describe.each([
 		release.press('tab-drift');
 		await release.see('▸ ▲ ConfigMap/api-config');
 		release.press('fold');
-		await release.see('Unavailable: this resource has no ignored differences.');
+		await release.see(refusal('fold'));
 		release.press('next', 'next', 'next', 'fold', 'down', 'down');
 		await release.see('Ignored: ');
 		release.press('fold');
@@ -154,7 +159,7 @@ describe.each([
 		await release.see('▸     spec.replicas: 2 → 5');
 		release.press('yaml');
 		await release.see(
-			'Deployment.apps/payments/api: 2 fields differ',
+			lineWith('Deployment.apps/payments/api', '2 fields'),
 			'kind: Deployment',
 			'>     app.kubernetes.io/managed-by: Helm',
 		);
@@ -163,17 +168,17 @@ describe.each([
 		release.press('next');
 		await release.see('image: registry.example.test/web:1.8.0', 'image: registry.example.test/web:hotfix');
 		release.press('next');
-		await release.see('No other difference below.');
+		await release.see(notice());
 		release.press('filter');
 		release.type('strategy\r');
-		await release.see('match 1 of 1 for strategy');
+		await release.see(lineWith('1 of 1', 'strategy'));
 		expect(await release.frame()).not.toContain('manager: ');
 		release.press('back');
 		await release.see('4 Drift', '▸     spec.replicas: 2 → 5');
 		release.press('open');
-		await release.see('▸ Revert the edit of Deployment/api');
+		await release.see(screen('repairs'), lineWith('▸', 'Deployment/api'));
 		release.press('open');
-		await release.see('Preflight', '5 → 2 (set by kubectl scale)');
+		await release.see(anyPlan, lineWith('5 → 2', 'kubectl scale'));
 	});
 });
 

@@ -2,8 +2,9 @@ import {describe, it} from 'vitest';
 import type {ReleaseRecordListing} from '../../../source/release/storage/types.ts';
 import type {Session} from '../../../source/session/types.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
-import {planVerdict, releaseList} from '../../support/ui/conditions.ts';
+import {offline, planVerdict, releaseList} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 /** Creates a demo session whose record listings are transformed by `change`. */
@@ -67,7 +68,7 @@ describe('unreachable cluster', () => {
 		await ui.see(releaseList);
 		isDown = true;
 		ui.press('reload');
-		await ui.see('No answer within 10 s.', 'payments/api', 'offline since');
+		await ui.see('No answer within 10 s.', 'payments/api', offline, 'offline');
 	});
 });
 
@@ -84,7 +85,7 @@ describe('missing RBAC permissions', () => {
 				}),
 			),
 		);
-		await ui.see('Cannot list Secrets in all namespaces', 'Showing only namespace payments', 'payments/api');
+		await ui.see('Cannot list Secrets in all namespaces', lineWith('namespace payments'), 'payments/api');
 	});
 });
 

@@ -5,7 +5,8 @@ import {afterEach, beforeEach, describe, it} from 'vitest';
 import type {StoredRecord} from '../../../source/kubernetes/object-metadata.ts';
 import {readRecordedRecords} from '../../support/builders/recording.ts';
 import {createRealSession} from '../../support/builders/session-options.ts';
-import {option, planVerdict} from '../../support/ui/conditions.ts';
+import {emptyList, option, planVerdict, recordPart} from '../../support/ui/conditions.ts';
+import {lineWith, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 let folder = '';
@@ -31,7 +32,12 @@ describe('UI with --from FILE', () => {
 				from: await writeRecordsFile('one.yaml', readRecordedRecords('upgrade-timed-out-helm4')[1]!),
 			}),
 		);
-		await ui.see('Values of revision 2 (only revision)', 'snapshot of one.yaml', 'sh.helm.release.v1.api.v2');
+		await ui.see(
+			recordPart('values', 2),
+			lineWith('Values', 'revision 2'),
+			'snapshot of one.yaml',
+			'sh.helm.release.v1.api.v2',
+		);
 		ui.press('back');
 		await ui.see('RELEASE', 'payments/api', 'failed');
 	});
@@ -57,7 +63,7 @@ describe('UI with --from FILE', () => {
 		ui.press('last');
 		await ui.see('helm rollback api 1');
 		ui.press('run');
-		await ui.see('Unavailable:');
+		await ui.see(refusal('run'));
 	});
 
 	it('shows the encoding layer and byte offset of a truncated record', async () => {
@@ -66,13 +72,13 @@ describe('UI with --from FILE', () => {
 				from: await writeRecordsFile('cut.yaml', readRecordedRecords('newest-cut-helm3')[1]!),
 			}),
 		);
-		await ui.see('Metadata of revision 2', 'base64', 'at byte', 'omits this record');
+		await ui.see(recordPart('metadata', 2), 'base64', 'byte', screenText);
 	});
 
 	it('counts the other resources in a file without release records', async () => {
 		const file = path.join(folder, 'other.yaml');
 		await writeFile(file, 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: unrelated\n');
 		const ui = openInTest(await createRealSession({from: file}));
-		await ui.see('No Helm releases found here.', 'Found 1 other resource.');
+		await ui.see(emptyList, '1 other', screenText);
 	});
 });

@@ -1,22 +1,22 @@
 import {describe, expect, it} from 'vitest';
-import {getActiveBindings, getTopScreen} from '../../../source/tui/root/state.ts';
+import {getActiveBindings} from '../../../source/tui/root/state.ts';
 import type {KeyCommand} from '../../../source/tui/keys/table.ts';
-import {releaseTabs, type ReleaseTab} from '../../../source/tui/state/intent.ts';
-import {finding, option, question, releaseList, type Condition} from '../../support/ui/conditions.ts';
+import {releaseTabs} from '../../../source/tui/state/intent.ts';
+import {
+	finding,
+	modal,
+	option,
+	question,
+	releaseList,
+	screen,
+	tab,
+	type Condition,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
-const screen = (kind: string): Condition => ({name: kind, isMet: root => getTopScreen(root).state.kind === kind});
-
-const tab = (name: ReleaseTab): Condition => ({
-	name,
-	isMet(root) {
-		const {state} = getTopScreen(root);
-		return (
-			state.kind === 'release' && state.tab === name && state.opened.value !== null && root.screens.length === 2
-		);
-	},
-});
+const oneScreenAboveList: Condition = {name: 'one screen above the list', isMet: root => root.screens.length === 2};
 
 const workingKey = (command: KeyCommand): Condition => ({
 	name: `the key for ${command}`,
@@ -48,7 +48,7 @@ describe('Triage tab', () => {
 	it('does not predict that the rollback that it recommends will stay pending', async () => {
 		const {ui} = await openDemo('data/postgres');
 		ui.press('fold');
-		await ui.see(screen('evidence'), 'until this lock is cleared');
+		await ui.see(screen('evidence'), lineWith('lock', 'postgres'));
 	});
 
 	it('does not call a release with old configuration blocked', async () => {
@@ -80,7 +80,7 @@ describe('keys of a release', () => {
 		ui.key('l');
 		await ui.see(screen('logs'));
 		ui.key('3');
-		await ui.see(tab('live'));
+		await ui.see(tab('live'), oneScreenAboveList);
 		ui.key('d');
 		await ui.see(screen('diff'), '3 → 4');
 	});
@@ -88,7 +88,7 @@ describe('keys of a release', () => {
 	it('are listed in help only if they work, with the rare actions in a menu', async () => {
 		const {ui} = await openDemo('payments/fraud');
 		ui.press('help');
-		await ui.see('Keys: Triage tab', 'OOMKilled', 'actions');
+		await ui.see(modal('help'), 'OOMKilled', 'actions');
 		expect(await ui.frame()).not.toMatch(/client is dead|uninstall/v);
 		ui.press('back', 'actions');
 		await ui.see('uninstall');
@@ -102,7 +102,7 @@ describe('keys of a release', () => {
 			ui.press(`tab-${name}`, 'help', 'last');
 			await ui.see('ctrl-c');
 			ui.press('back');
-			await ui.gone('Keys:');
+			await ui.gone(modal('help'));
 		}
 	});
 

@@ -4,8 +4,9 @@ import {applyOptions} from '../../../source/tui/modals/options.ts';
 import {createFolder} from '../../cli/folder.ts';
 import {createLive, openCluster, render} from '../../sequence/manifests.ts';
 import {buildRollbackPolicy} from '../../support/builders/policy.ts';
-import {option, planVerdict} from '../../support/ui/conditions.ts';
+import {anyPlan, finishedRun, option, planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {inputError} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -18,7 +19,7 @@ describe('plan options', () => {
 		ui.press(action);
 		await ui.see('--timeout=5m0s', 'O options');
 		ui.type('Ox\r');
-		await ui.see('"5mx" is not a valid timeout');
+		await ui.see(inputError('5mx'));
 		expect(ui.terminal.rows().join('\n').includes('(*) replace')).toBe(action === 'rollback');
 		ui.key('ctrl-u');
 		ui.type(`90s\t${action === 'rollback' ? '  ' : ' '}\t \r`);
@@ -30,7 +31,7 @@ describe('plan options', () => {
 		const ui = openInTest(session);
 		await ui.see('shop/web');
 		ui.type(' D');
-		await ui.see('Helm runs with: timeout 5m');
+		await ui.see(anyPlan, 'timeout 5m');
 		ui.type('O30s\r');
 		await ui.see('timeout 5m 30s (flag --timeout)');
 	});
@@ -69,16 +70,16 @@ describe('adoption before a first install', () => {
 		const ui = openInTest({...session, files: {...session.files, readInput}});
 		await ui.see('A adopt');
 		ui.type(`A${'\t'.repeat(field)}-\r`);
-		await ui.see('cannot read standard input');
+		await ui.see(inputError('standard input'));
 		ui.key('ctrl-u');
 		ui.type(`${folder.file(name, content)}\r`);
-		await ui.see('Enter the release as NAMESPACE/NAME');
+		await ui.see(inputError('NAMESPACE/NAME'));
 		ui.type(`${'\t'.repeat(3 - field)}shop/web\r`);
 		await ui.see('release-missing');
 		ui.press('acknowledge');
 		await ui.see(planVerdict('go'), 'r run');
 		ui.type('rweb\r');
-		await ui.see('Adopted resources from');
+		await ui.see(finishedRun);
 		expect(memory.live.get(loose)).toMatchObject({metadata: {annotations: {'meta.helm.sh/release-name': 'web'}}});
 	});
 });

@@ -2,8 +2,18 @@ import {describe, expect, it} from 'vitest';
 import {defaultConfig} from '../../../source/config/types.ts';
 import type {HelmExit, HelmRunner} from '../../../source/helm/types.ts';
 import {ok, type Result} from '../../../source/shared/result.ts';
+import {
+	anyPlan,
+	finishedRun,
+	groupMembers,
+	planVerdict,
+	question,
+	screen,
+	stoppingRun,
+} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {inputError, lineWith, notice, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const releases = ['legacy/billing', 'payments/ledger', 'search/indexer', 'legacy/wiki', 'shop/recommend'];
@@ -56,7 +66,7 @@ describe('group rollback in the UI', () => {
 		await markAll(ui);
 		ui.press('rollback');
 		await ui.see(
-			'Preflight passed',
+			planVerdict('go'),
 			'demo › 5 releases in 4 namespaces',
 			'1 search/indexer',
 			'2 legacy/billing',
@@ -65,61 +75,49 @@ describe('group rollback in the UI', () => {
 			'after search/indexer',
 		);
 		ui.press('open');
-		await ui.see('back to', 'helm rollback');
+		await ui.see(screen('plan'), 'helm rollback');
 		ui.press('back');
 		await ui.see('5 releases in 4 namespaces');
 		expect(memory.files.journalled).toEqual([]);
 
 		ui.press('run');
-		await ui.see('To confirm, type: 5 releases in 4 namespaces');
+		await ui.see(question, lineWith('5 releases in 4 namespaces'));
 		ui.type('5 releases\r');
-		await ui.see('Nothing was changed.');
+		await ui.see(inputError());
 		ui.type(' in 4 namespaces\r');
 		await ui.see(
-			'Rolling back 5 releases in 4 namespaces',
+			lineWith('5 releases in 4 namespaces'),
 			'search/indexer',
-			'is being rolled back',
-			'Press ctrl-c to stop after the current release',
+			groupMembers('running'),
+			lineWith('ctrl-c'),
 		);
 		await clock.pass(60_000);
-		await ui.see(
-			'Rolled back 2 of 5 releases',
-			'failed: The rollback of billing',
-			'was not run because it must run after legacy/billing',
-			'Run the same group',
-			'again to resume',
-		);
+		await ui.see(groupMembers('done', 2), '2 of 5', groupMembers('failed'), groupMembers('blocked', 2), screenText);
 
 		broken.delete('billing');
 		ui.press('reload');
-		await ui.see(
-			'Preflight passed',
-			'3 releases in legacy, payments and shop',
-			'already done',
-			'skipped',
-			'Resuming the run',
-		);
+		await ui.see(planVerdict('go'), '3 releases in legacy, payments and shop', 'skipped', screenText);
 		ui.press('run');
-		await ui.see('To confirm, type:');
+		await ui.see(question);
 		ui.type('3 releases in legacy, payments and shop\r');
-		await ui.see('legacy/billing', 'is being rolled back');
+		await ui.see('legacy/billing', groupMembers('running'));
 		ui.press('stop');
-		await ui.see('Stop before the next release?');
+		await ui.see(question);
 		ui.type('stop\r');
-		await ui.see('Stopping after the current release');
+		await ui.see(stoppingRun);
 		await clock.pass(60_000);
-		await ui.see('Rolled back 1 of 3 releases', 'was not run: the group was interrupted');
+		await ui.see(groupMembers('done'), lineWith('1 of 3'), groupMembers('not-run', 2));
 
 		ui.press('reload');
-		await ui.see('Preflight passed', '2 releases in payments and shop');
+		await ui.see(planVerdict('go'), '2 releases in payments and shop');
 		ui.press('run');
-		await ui.see('To confirm, type:');
+		await ui.see(question);
 		ui.type('2 releases in payments and shop\r');
 		await clock.pass(120_000);
-		await ui.see('Rolled back 2 releases in payments and shop');
+		await ui.see(finishedRun, lineWith('2 releases in payments and shop'));
 		expect(memory.files.backups.size).toBe(6);
 		ui.press('reload');
-		await ui.see('nothing left to do', 'already done', 'skipped');
+		await ui.see(anyPlan, 'skipped', screenText);
 		ui.press('back');
 		await ui.see('5 marked');
 		ui.press('back');
@@ -139,25 +137,26 @@ describe('group rollback in the UI', () => {
 		}
 
 		ui.press('rollback');
-		await ui.see('Preflight failed: 1 of 2 releases blocked', 'Press F to force conflicts');
+		await ui.see(planVerdict('stop'), '1 of 2', screenText);
 		ui.press('run');
-		await ui.see('Unavailable: preflight failed');
+		await ui.see(refusal('run'));
 		ui.press('down', 'down');
 		await ui.see('Blocker owned-elsewhere');
 		ui.press('acknowledge');
 		await ui.see(
-			'Acknowledged monitoring/prometheus:owned-elsewhere',
-			'Preflight failed: 1 of 2 releases blocked',
+			notice('monitoring/prometheus:owned-elsewhere'),
+			planVerdict('stop'),
+			'1 of 2',
 			'Blocker conflict',
 		);
 		ui.press('force');
-		await ui.see('Planned with "force conflicts"', 'F without force');
+		await ui.see(anyPlan, lineWith('"force conflicts"'), 'F without force');
 		await ui.gone('Blocker conflict', 'replanning');
 		ui.press('force');
 		await ui.see('Blocker conflict', 'F force conflicts');
 		await ui.gone('replanning');
 		ui.press('dependents');
-		await ui.see('5 releases in 5 namespaces', 'Replanning with dependent releases.');
+		await ui.see('5 releases in 5 namespaces', notice());
 		await ui.gone('replanning');
 		ui.press('dependents');
 		await ui.see('2 releases in monitoring and search');
@@ -170,6 +169,6 @@ describe('group rollback in the UI', () => {
 		ui.press('mark');
 		await ui.see('1 marked');
 		ui.press('rollback');
-		await ui.see('Unavailable: this session was started with --read-only');
+		await ui.see(refusal('rollback'));
 	});
 });

@@ -1,6 +1,8 @@
+import {getRule} from '../../../source/explain/catalog/runbook.ts';
 import {describe, expect, it} from 'vitest';
-import {planVerdict} from '../../support/ui/conditions.ts';
+import {evidence, planVerdict, screen} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {notice, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -22,10 +24,10 @@ describe('finishing an incident', () => {
 		ui.press('report');
 		await ui.see('file: incident-api-');
 		ui.press('open');
-		await ui.see('Wrote ');
+		await ui.see(notice('incident-api-'));
 		expect(contents[0]).toMatch(/^# .*payments\/api/v);
 		ui.press('report', 'open');
-		await ui.see('already exists');
+		await ui.see(notice('exists'));
 	});
 
 	it('searches the text of the runbook and opens a page', async () => {
@@ -33,19 +35,19 @@ describe('finishing an incident', () => {
 		const ui = openInTest(session);
 		await ui.see('RELEASE');
 		ui.type('B/xyzzy\r\r');
-		await ui.see('no rule matches');
+		await ui.see(screen('rules'), screenText);
 		ui.press('back');
 		await ui.see('Rule 1 of');
 		ui.type('/LOCK stale-upgrade\r\r');
 		await ui.see('Meaning');
-		expect(await ui.frame()).toContain('Upgrade interrupted');
+		await ui.see(getRule('stale-upgrade-lock').title);
 	});
 
 	it('applies --client-dead to the diagnosis and the plan', async () => {
 		const {session} = await demoSession({clientDead: 'OOM'});
 		const ui = openInTest(session);
 		await openRelease(ui, 'shop/cart');
-		await ui.see('stated by you', 'OOM');
+		await ui.see(evidence('statement'), 'OOM');
 		ui.press('rollback');
 		await ui.see(planVerdict('go'));
 		expect(await ui.frame()).not.toContain('Preflight failed');

@@ -2,8 +2,10 @@ import {gzipSync} from 'node:zlib';
 import {describe, expect, it} from 'vitest';
 import {ok} from '../../../source/shared/result.ts';
 import {createLive, openCluster} from '../../sequence/manifests.ts';
+import {anyPlan, finding, finishedRun, question, recordPart, screen} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {lineWith, notice, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const ownershipError =
@@ -41,26 +43,26 @@ describe('pasted Helm errors', () => {
 		const ui = openInTest(session);
 		await ui.see('shop/web');
 		paste(ui, `Deploying\n${ownershipError}\n`);
-		await ui.see('1 error in the pasted text', 'Press Enter to check shop/web');
+		await ui.see(screen('input'), '1 error', lineWith('Enter', 'shop/web'));
 		ui.press('open');
 		await ui.see('1 Triage', 'loose', '⏎ preview');
 		ui.press('open');
-		await ui.see('adopt', 'ConfigMap/loose', 'Preflight');
+		await ui.see('adopt', 'ConfigMap/loose', anyPlan);
 		ui.type('rweb\r');
-		await ui.see('Adopted');
+		await ui.see(finishedRun);
 		ui.press('back');
 		await ui.see('1 Triage');
-		await ui.gone('Upgrade failed');
+		await ui.gone(finding('ownership-refused'));
 	});
 
 	it('reads a log file, and says so if the text has no known error', async () => {
 		const {ui} = await openList();
 		ui.type('!deploy.log\r');
-		await ui.see('1 error in deploy.log');
+		await ui.see(lineWith('1 error', 'deploy.log'));
 		ui.type('q!hello world\r');
-		await ui.see('neither a release record nor a known Helm error');
+		await ui.see(screen('input'), screenText);
 		ui.type('q!-\r');
-		await ui.see('cannot read standard input');
+		await ui.see(lineWith('standard input'));
 	});
 });
 
@@ -71,7 +73,7 @@ describe('release Secrets', () => {
 	])('opens the record that is named in %s', async (_, keys) => {
 		const {ui} = await openList();
 		ui.type(keys);
-		await ui.see('payments › api', 'Values of revision 1 (1 before latest)');
+		await ui.see('payments › api', recordPart('values', 1), lineWith('Values', 'revision 1'));
 		ui.type('q');
 		await ui.see('RELEASE');
 	});
@@ -79,7 +81,7 @@ describe('release Secrets', () => {
 	it('reports a record that does not exist', async () => {
 		const {ui} = await openList();
 		paste(ui, 'sh.helm.release.v1.api.v9\n');
-		await ui.see('sh.helm.release.v1.api.v9 was not found');
+		await ui.see(screen('input'), lineWith('sh.helm.release.v1.api.v9'));
 	});
 
 	it.each([
@@ -99,11 +101,11 @@ describe('release Secrets', () => {
 		const payload = Buffer.from(gzipSync(JSON.stringify(record)).toString('base64')).toString('base64');
 		const {ui} = await openList();
 		ui.press('input');
-		await ui.see('paste or file:');
+		await ui.see(question);
 		paste(ui, format(payload));
 		await ui.see('decode', 'rev 3 failed', 'gzip ✔', 'workers: 4x');
 		expect(ui.terminal.written()).not.toContain('correct-horse');
 		ui.press('rollback');
-		await ui.see('works in an open release');
+		await ui.see(notice('R'));
 	});
 });

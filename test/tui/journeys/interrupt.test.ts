@@ -1,7 +1,18 @@
 import {describe, expect, it} from 'vitest';
 import {drainSteps} from '../../../source/shared/progress.ts';
-import {failedRun, finding, heldLock, option, planVerdict, runningHelm} from '../../support/ui/conditions.ts';
+import {
+	evidence,
+	failedRun,
+	finding,
+	heldLock,
+	option,
+	planVerdict,
+	question,
+	runningHelm,
+	stalePlan,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -16,13 +27,13 @@ describe('while Helm is running', () => {
 		ui.type('rapi\r');
 		await ui.see(runningHelm, 'helm rollback');
 		ui.press('back');
-		await ui.see('1 Triage', 'Rolling back api to revision 1, 0s');
+		await ui.see('1 Triage', lineWith('api', 'revision 1', '0s', 'ctrl-o'));
 		ui.type(':quit\r');
-		await ui.see('Interrupt Helm?', 'pending-rollback');
+		await ui.see(question, 'pending-rollback');
 		ui.key('escape');
-		await ui.gone('Interrupt Helm?');
+		await ui.gone(question);
 		ui.press('stop');
-		await ui.see('Interrupt Helm?');
+		await ui.see(question);
 		ui.type('interrupt\r');
 		await clock.pass(10_000);
 		await ui.see(failedRun, '3 pending-rollback');
@@ -39,7 +50,7 @@ describe('declaring the Helm client dead', () => {
 		await ui.see(heldLock);
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
-		await ui.see(finding('stale-upgrade-lock'), 'stated by you');
+		await ui.see(finding('stale-upgrade-lock'), evidence('statement'));
 		// Another client starts a rollback, so the UI cannot know that its Helm has exited.
 		const otherClient = new AbortController();
 		const rollback = drainSteps(
@@ -54,7 +65,7 @@ describe('declaring the Helm client dead', () => {
 		await rollback;
 		ui.press('reload');
 		await ui.see('3 pending-rollback', heldLock);
-		await ui.gone('stated by you', 'the CI job was cancelled');
+		await ui.gone(evidence('statement'), 'the CI job was cancelled');
 	});
 
 	it('is not needed after our own Helm was seen to exit', async () => {
@@ -64,7 +75,7 @@ describe('declaring the Helm client dead', () => {
 		await ui.see(heldLock);
 		ui.press('client-dead');
 		ui.type('the CI job was cancelled\r');
-		await ui.see(finding('stale-upgrade-lock'), 'stated by you');
+		await ui.see(finding('stale-upgrade-lock'), evidence('statement'));
 		ui.press('rollback');
 		await ui.see(planVerdict('go'));
 		ui.type('rcart\r');
@@ -74,7 +85,7 @@ describe('declaring the Helm client dead', () => {
 		await clock.pass(10_000);
 		await ui.see(failedRun);
 		ui.press('back');
-		await ui.see('3 pending-rollback', 'Rollback to revision 1 did not finish');
+		await ui.see('3 pending-rollback', finding('pending-rollback'));
 		await ui.gone(heldLock, 'the CI job was cancelled');
 	});
 });
@@ -98,7 +109,7 @@ describe('stale plan', () => {
 			manager: 'kubectl',
 		});
 		ui.type('rapi\r');
-		await ui.see('was not started', 'ctrl-r replan');
+		await ui.see(stalePlan, 'ctrl-r replan');
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.api.v3')).toBe(false);
 		ui.press('reload');
 		await ui.see(planVerdict('go', 0));

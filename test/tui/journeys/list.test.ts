@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, notice} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {passUntil} from '../../support/ui/walk.ts';
 
@@ -21,8 +22,8 @@ describe('release list', () => {
 	it.each([120, 160])('shows the Triage tab of the selected release at %i columns', async columns => {
 		const {ui, clock} = await openDemo(columns);
 		ui.type('/payments/fraud\r');
-		await passUntil(ui, clock, 'Roll back to revision 3');
-		await ui.see('64Mi', 'PROBLEM');
+		await passUntil(ui, clock, 'Options');
+		await ui.see(lineWith('revision 3', 'low'), '64Mi', 'PROBLEM');
 		const frame = await ui.frame();
 		expect(frame.match(/^▸|│▸/gmv)).toHaveLength(1);
 	});
@@ -74,7 +75,7 @@ describe('release list', () => {
 		const {ui, clock} = await openDemo();
 		ui.type('/shop/catalog\r');
 		ui.press('diff');
-		await passUntil(ui, clock, 'no earlier revision');
+		await passUntil(ui, clock, notice('catalog'));
 		await ui.see('PROBLEM');
 	});
 

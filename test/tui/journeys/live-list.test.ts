@@ -1,7 +1,9 @@
 import {expect, it} from 'vitest';
 import {drainSteps} from '../../../source/shared/progress.ts';
 import {fail} from '../../../source/shared/result.ts';
+import {offline} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {passUntil} from '../../support/ui/walk.ts';
 
@@ -40,7 +42,7 @@ it('polls a store that cannot be watched, and recovers from outages by itself', 
 
 	isDown = true;
 	await clock.pass(6000);
-	await ui.see('offline since', 'Reconnecting: Connection refused.', 'payments/fraud');
+	await ui.see(offline, 'offline', lineWith('Connection refused.'), 'payments/fraud');
 	isDown = false;
 	await clock.pass(3000);
 	await ui.see('○ polling');

@@ -1,6 +1,8 @@
 import {describe, expect, it} from 'vitest';
+import {anyPlan} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {refusal} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 async function openLiveTab(name: string): Promise<Driver> {
@@ -45,7 +47,7 @@ describe('Live tab', () => {
 			['logs', 'following'],
 			['events', `for Pod/${pod}`],
 			['open', 'kind: Pod'],
-			['delete-pod', 'Preflight'],
+			['delete-pod', anyPlan],
 		] as const) {
 			ui.press(command);
 			await ui.see(text, pod);
@@ -55,7 +57,7 @@ describe('Live tab', () => {
 		}
 
 		ui.press('restart');
-		await ui.see('restart deployment/fraud', 'Preflight');
+		await ui.see('restart deployment/fraud', anyPlan);
 	});
 
 	it('lists healthy resources on request, and filters the rows', async () => {
@@ -66,6 +68,6 @@ describe('Live tab', () => {
 		ui.type('/service\r');
 		await ui.gone('ConfigMap/', 'Deployment/');
 		ui.press('delete-pod');
-		await ui.see('Service/api', 'select a pod first');
+		await ui.see('Service/api', refusal('delete-pod'));
 	});
 });

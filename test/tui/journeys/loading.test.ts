@@ -1,6 +1,7 @@
 import {expect, it} from 'vitest';
-import {planVerdict} from '../../support/ui/conditions.ts';
+import {planVerdict, queuedRollback} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -22,7 +23,7 @@ const pressRollbackWhileLoading = async () => {
 	});
 	await openRelease(ui, 'payments/api');
 	ui.press('rollback');
-	await ui.see('Loading release api', 'The plan will open');
+	await ui.see(lineWith('plan'), queuedRollback);
 	return {ui, finishLoading: loading.resolve};
 };
 
@@ -30,7 +31,7 @@ it('opens the rollback plan once, when the release has loaded', async () => {
 	const {ui, finishLoading} = await pressRollbackWhileLoading();
 	finishLoading();
 	await ui.see(planVerdict('go'), 'helm rollback api 1');
-	await ui.gone('The plan will open');
+	await ui.gone(queuedRollback);
 	ui.press('back');
 	await ui.see('1 Triage', 'Options');
 	ui.press('reload');
@@ -40,7 +41,7 @@ it('opens the rollback plan once, when the release has loaded', async () => {
 it('forgets the rollback key when another key follows it', async () => {
 	const {ui, finishLoading} = await pressRollbackWhileLoading();
 	ui.press('tab-history');
-	await ui.gone('The plan will open');
+	await ui.gone(queuedRollback);
 	finishLoading();
 	await ui.see('Install complete');
 	expect(await ui.frame()).not.toContain('Preflight');

@@ -2,9 +2,19 @@ import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
 import {ok} from '../../../source/shared/result.ts';
 import {simulateWrite} from '../../support/builders/rewritten.ts';
-import {finding, lockWatch, option} from '../../support/ui/conditions.ts';
+import {
+	evidence,
+	finding,
+	heldLock,
+	lockWatch,
+	option,
+	question,
+	releaseState,
+	screen,
+} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {lineWith, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 /** Opens the demo's pending release and waits for the watch to start. */
@@ -38,7 +48,7 @@ describe('watching a pending release', () => {
 		await advanceSeconds(demo, 17);
 		await driver.gone(lockWatch);
 		await driver.see(finding('stale-upgrade-lock'));
-		await driver.see('no changes to the release records or 4 resources in 20 s');
+		await driver.see(evidence('activity'), lineWith('4 resources', '20 s'));
 	});
 
 	it('keeps the finding when the watch is skipped', async () => {
@@ -76,9 +86,9 @@ describe('watching a pending release', () => {
 		}));
 		state.written = true;
 		await advanceSeconds(demo, 20);
-		await driver.see('The upgrade (revision 2) started', 'and is still running.', 'Wait for it to finish');
+		await driver.see(heldLock, option('wait'), screenText);
 		driver.press('fold', 'last');
-		await driver.see('Do not roll back while Helm may be running');
+		await driver.see(screen('evidence'), screenText);
 	});
 
 	it('stops on leaving the release and restarts on reopening it', async () => {
@@ -93,9 +103,9 @@ describe('watching a pending release', () => {
 	it('keeps watching after the user declares the client dead', async () => {
 		const {demo, driver} = await watchApi();
 		driver.press('client-dead');
-		await driver.see('How do you know?');
+		await driver.see(question);
 		driver.type('runner 7 was preempted\r');
-		await driver.see('stated by you: the Helm client is no longer running: runner 7', 'preempted', lockWatch);
+		await driver.see(evidence('statement'), 'runner 7', 'preempted', lockWatch);
 		await advanceSeconds(demo, 20);
 		await driver.gone(lockWatch);
 		await driver.see('runner 7', 'preempted');
@@ -111,9 +121,9 @@ describe('release that is not pending', () => {
 		ui.type('payments/ledger\r');
 		await ui.see('1 of 23');
 		ui.press('open');
-		await ui.see('No failure found');
+		await ui.see(releaseState('working'));
 		ui.press('skip-watch');
-		await ui.see('no watch is in progress');
+		await ui.see(refusal('skip-watch'));
 		expect(await ui.frame()).not.toContain('Watching for Helm activity');
 	});
 });

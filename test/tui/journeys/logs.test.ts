@@ -1,7 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import type {Cluster} from '../../../source/kubernetes/types.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
+import {screen, tab} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -9,7 +11,7 @@ const start = async (release: string, change: (cluster: Cluster) => Partial<Clus
 	const {session, clock} = await demoSession();
 	const ui = openInTest({...session, cluster: {...session.cluster!, ...change(session.cluster!)}});
 	await openRelease(ui, release);
-	await ui.see('all evidence');
+	await ui.see(tab('decision'));
 	return {ui, clock};
 };
 
@@ -28,7 +30,7 @@ describe('logs', () => {
 		ui.press('previous-container');
 		await ui.see(`started in ${pod}`);
 		ui.type('/hunter\r');
-		await ui.see('no match for hunter');
+		await ui.see(lineWith('hunter'));
 		ui.press('container');
 		await ui.see('Container:', '(current)');
 		ui.type('\t\r');
@@ -57,14 +59,14 @@ describe('logs', () => {
 		await ui.see('following', 'request 70.');
 		count = 0;
 		await clock.pass(1000);
-		await ui.see('deleted or restarted', 'request 70.');
+		await ui.see(lineWith('deleted'), 'request 70.');
 	});
 
 	it('quotes the last line in the headline, the others as evidence, and all in the details', async () => {
 		const {ui} = await start('payments/fraud', () => ({
 			log: async () => ok(['2026-11-02T15:13:27Z compiled rules', '2026-11-02T15:13:28Z loading model']),
 		}));
-		await ui.see('logging: loading model', 'compiled rules');
+		await ui.see(lineWith('loading model'), 'compiled rules');
 		const frame = await ui.frame();
 		expect(frame.match(/loading model/gv)).toHaveLength(1);
 		ui.press('fold');
@@ -91,7 +93,7 @@ describe('logs', () => {
 		expect(order).toEqual([`${pods[0]} 1`, `${pods[1]} 2`, `${pods[0]} 3`, `${pods[1]} 4`]);
 		isDenied = true;
 		await clock.pass(1000);
-		await ui.see(`[${pods[1]}] (not read: Denied.)`, 'step 3');
+		await ui.see(lineWith(`[${pods[1]}]`, 'Denied.'), 'step 3');
 	});
 
 	it('opens the pod of a failed hook', async () => {
@@ -99,7 +101,7 @@ describe('logs', () => {
 		const ui = openInTest({...session, cluster: {...session.cluster!, log: async () => ok(['relation exists'])}});
 		await ui.see('failed');
 		ui.press('open');
-		await ui.see('all evidence');
+		await ui.see(tab('decision'));
 		ui.press('logs');
 		await ui.see('following', 'relation exists');
 		expect(await ui.frame()).toContain('hook Job/');
@@ -114,8 +116,7 @@ describe('logs', () => {
 		ui.press('logs');
 		await ui.see('Cannot get pods/log.');
 		ui.press('events');
-		await ui.see('Cannot read the events');
-		expect(await ui.frame()).toContain('no permission to list events');
+		await ui.see(screen('events'), screenText);
 	});
 });
 
@@ -136,7 +137,7 @@ describe('events', () => {
 			list: async (query, signal) => (query.kind === 'Event' ? ok(events) : cluster.list(query, signal)),
 		}));
 		ui.press('events');
-		await ui.see('1 warning, 1 normal event');
+		await ui.see(lineWith('1 warning', '1 normal'));
 		expect(await ui.frame()).toMatch(/over quota.*scaled up/sv);
 	});
 });

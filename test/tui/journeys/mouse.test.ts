@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {notice} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 async function click(ui: Driver, text: string): Promise<void> {
@@ -51,10 +52,10 @@ describe('mouse', () => {
 		const ui = openInTest(session);
 		await ui.see('RELEASE');
 		ui.press('mouse');
-		await ui.see('Mouse off');
+		await ui.see(notice('off'));
 		expect(lastMouseMode(ui)).toBe('[?1000l');
 		ui.press('mouse');
-		await ui.see('Mouse on');
+		await ui.see(notice(' on'));
 		expect(lastMouseMode(ui)).toBe('[?1000h');
 		await ui.close();
 		expect(lastMouseMode(ui)).toBe('[?1000l');

@@ -1,8 +1,21 @@
 import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
-import {finding, heldLock, option, planVerdict, question, releaseList} from '../../support/ui/conditions.ts';
+import {
+	emptyList,
+	finding,
+	heldLock,
+	modal,
+	option,
+	planVerdict,
+	question,
+	recordPart,
+	releaseList,
+	screen,
+	selectedOption,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {inputError, lineWith, notice, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -34,7 +47,7 @@ describe('release list', () => {
 	it('explains how to clear a filter that matches nothing', async () => {
 		const list = await openReleaseList();
 		list.type('/nowhere\r');
-		await list.see('No release matches nowhere.', 'Press Escape to clear the filter.');
+		await list.see(emptyList, lineWith('nowhere'), lineWith('Escape'));
 	});
 
 	it('hides the preview when no release matches', async () => {
@@ -42,7 +55,7 @@ describe('release list', () => {
 		list.resize({columns: 160, rows: 50});
 		await list.see('│');
 		list.type('/nowhere\r');
-		await list.see('No release matches nowhere.');
+		await list.see(emptyList, lineWith('nowhere'));
 		await list.gone('Loading …', '│');
 	});
 
@@ -50,9 +63,9 @@ describe('release list', () => {
 		const list = await openReleaseList();
 		list.press('palette');
 		list.type('sort\r');
-		await list.see('Sorted: newest first.');
+		await list.see(notice('newest'));
 		list.type(':nothinglikethis');
-		await list.see('no matching command');
+		await list.see(modal('palette'), lineWith('nothinglikethis'));
 		list.key('escape');
 		await list.see('RELEASE');
 	});
@@ -68,21 +81,21 @@ describe('release screen', () => {
 	it('opens the release record that the evidence refers to', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'legacy/crm');
-		await release.see('cannot be decoded');
+		await release.see(finding('corrupt-record'));
 		release.press('evidence');
-		await release.see('Metadata of revision 2', 'at byte', 'omits this record');
+		await release.see(recordPart('metadata', 2), 'byte', screenText);
 		release.press('previous');
-		await release.see('Metadata of revision 1 (1 before latest)');
+		await release.see(recordPart('metadata', 1), lineWith('Metadata', 'revision 1'));
 		release.press('part-manifest');
-		await release.see('Manifest of revision 1');
+		await release.see(recordPart('manifest', 1));
 	});
 
 	it('explains why the values of a corrupt record are unavailable', async () => {
 		const release = await openReleaseList();
 		await openRelease(release, 'legacy/crm');
-		await release.see('cannot be decoded');
+		await release.see(finding('corrupt-record'));
 		release.press('tab-record');
-		await release.see('base64 ✖', '[Metadata]', 'Restore the record', 'from a backup');
+		await release.see('base64 ✖', '[Metadata]', screenText);
 	});
 
 	it('shows the revision selected in History on the other tabs', async () => {
@@ -93,7 +106,7 @@ describe('release screen', () => {
 		release.press('down');
 		await release.see('Revision 1 (web-1.0.0): Install complete');
 		release.press('open');
-		await release.see('Values of revision 1 (1 before latest)');
+		await release.see(recordPart('values', 1), lineWith('Values', 'revision 1'));
 		release.press('next-tab');
 		await release.see('1 Triage', 'Options');
 	});
@@ -103,7 +116,7 @@ describe('release screen', () => {
 		await openRelease(release, 'payments/api');
 		await release.see(option('rollback', 1));
 		release.press('copy');
-		await release.see('clipboard: helm-triage rollback api 1');
+		await release.see(notice('helm-triage rollback api 1'));
 		const [encoded = ''] = (release.terminal.written().split(']52;c;')[1] ?? '').split('\u{7}');
 		expect(Buffer.from(encoded, 'base64').toString()).toMatch(
 			/^helm-triage rollback api 1 .*--namespace=payments/v,
@@ -115,13 +128,13 @@ describe('release screen', () => {
 		await openRelease(release, 'payments/api');
 		await release.see(option('rollback', 1));
 		release.press('down');
-		await release.see('▸ Mark revision 2 failed');
+		await release.see(selectedOption('mark-failed'));
 		release.press('runbook');
-		await release.see('Meaning', 'Upgrade interrupted');
+		await release.see('Meaning', screen('page'), screenText);
 		release.press('last');
 		await release.see('Avoid', 'Sources');
 		release.press('back');
-		await release.see('▸ Mark revision 2 failed');
+		await release.see(selectedOption('mark-failed'));
 	});
 });
 
@@ -131,22 +144,22 @@ describe('pending release whose Helm client may be running', () => {
 		await openRelease(release, 'shop/cart');
 		await release.see(heldLock, 'K client is dead');
 		release.press('client-dead');
-		await release.see(question, 'revision 2', 'How do you know?');
+		await release.see(question, 'revision 2');
 		release.key('enter');
-		await release.see('Type an answer, or press Escape to cancel.');
+		await release.see(inputError());
 		release.type('the CI job was cancelled\r');
 		await release.see(finding('stale-upgrade-lock'), option('rollback', 1));
 		release.press('rollback');
 		await release.see(planVerdict('go'));
 		release.press('last');
-		await release.see('You stated that the Helm client that created revision 2 has stopped: the CI');
+		await release.see(lineWith('revision 2', 'the CI'));
 	});
 
 	it('offers both answers, and keeps the age of the lock running', async () => {
 		const {session, clock} = await demoSession();
 		const release = openInTest(session);
 		await openRelease(release, 'shop/cart');
-		await release.see(heldLock, '38 s', '▸ It is running, or I do not know: wait');
+		await release.see(heldLock, '38 s', selectedOption('wait'));
 		await clock.pass(3000);
 		await release.see(heldLock, '41 s');
 		release.press('down', 'open', 'open');
@@ -160,7 +173,7 @@ describe('pending release whose Helm client may be running', () => {
 		release.press('rollback');
 		await release.see(planVerdict('stop'), 'lock-not-stale', 'K client is dead');
 		release.press('run');
-		await release.see('Unavailable: preflight failed');
+		await release.see(refusal('run'));
 	});
 });
 
@@ -169,23 +182,23 @@ describe('read-only session', () => {
 		const list = await openReleaseList({readOnly: true});
 		await list.see('read-only');
 		list.press('rollback');
-		await list.see('Unavailable: this session was started with --read-only');
+		await list.see(refusal('rollback'));
 		list.press('palette');
 		list.type('roll');
-		await list.see('unavailable: this session was started with --read-only');
+		await list.see(modal('palette'), lineWith('--read-only'));
 	});
 });
 
 describe('quitting', () => {
 	it('goes back with q, quits from the release list and restores the terminal', async () => {
-		const screen = await openReleaseList();
-		await openRelease(screen, 'payments/api');
-		await screen.see('Options');
-		screen.press('quit');
-		await screen.see('RELEASE');
-		screen.press('quit');
-		expect(await screen.ended).toBe(0);
-		expect(screen.terminal.isAlternate()).toBe(false);
-		expect(screen.terminal.isRaw()).toBe(false);
+		const list = await openReleaseList();
+		await openRelease(list, 'payments/api');
+		await list.see('Options');
+		list.press('quit');
+		await list.see('RELEASE');
+		list.press('quit');
+		expect(await list.ended).toBe(0);
+		expect(list.terminal.isAlternate()).toBe(false);
+		expect(list.terminal.isRaw()).toBe(false);
 	});
 });

@@ -1,8 +1,9 @@
 import {describe, it} from 'vitest';
 import {parseConfig} from '../../../source/config/parse.ts';
 import {defaultConfig} from '../../../source/config/types.ts';
-import {option, releaseList} from '../../support/ui/conditions.ts';
+import {option, releaseList, screen} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -27,7 +28,7 @@ describe('team notes', () => {
 			option('rollback', 1),
 		);
 		ui.press('runbook');
-		await ui.see('Upgrade interrupted', 'Team notes', 'The night batch holds this lock.', 'Meaning');
+		await ui.see(screen('page'), 'Team notes', 'The night batch holds this lock.', 'Meaning', screenText);
 	});
 });
 
@@ -48,9 +49,6 @@ describe('drift.ignore rules', () => {
 		ui.press('tab-drift');
 		await ui.see('ConfigMap/orders-config  unchanged');
 		ui.press('last');
-		await ui.see(
-			'Unused ignore rules in config.yaml',
-			'rule 2, line 4 (/spec/replicaz): the matching resources have no such field',
-		);
+		await ui.see(lineWith('config.yaml'), lineWith('rule 2', 'line 4', '/spec/replicaz'));
 	});
 });

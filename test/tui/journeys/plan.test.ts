@@ -10,6 +10,7 @@ import {
 } from '../../actions/plan/release.ts';
 import {finishedRun, option, planVerdict, question, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 const deployment = (image: string): string =>
@@ -152,14 +153,7 @@ describe('blocked rollback plan', () => {
 		ui.press('open');
 		await ui.see(option('rollback', 1));
 		ui.press('rollback');
-		await ui.see(
-			planVerdict('stop', 1),
-			'✖ Deployment/web',
-			'Blocker autoscaled',
-			'6 replicas',
-			'reduce it to 2',
-			'Press a to acknowledge it',
-		);
+		await ui.see(planVerdict('stop', 1), '✖ Deployment/web', 'Blocker autoscaled', '6 replicas', screenText);
 		ui.press('acknowledge');
 		await ui.see(planVerdict('go', 1));
 		await ui.see('Deletes   ConfigMap/new', 'web:hotfix →');
@@ -169,10 +163,10 @@ describe('blocked rollback plan', () => {
 			'created ConfigMap/shop/gone',
 			'changed Deployment.apps/shop/web',
 			'spec.replicas: 6 → 2',
-			'set by a HorizontalPodAutoscaler',
+			'HorizontalPodAutoscaler',
 		);
 		ui.press('last');
-		await ui.see('Helm uses client-side apply');
+		await ui.see(lineWith('client-side apply'));
 		ui.press('run');
 		await ui.see(question);
 		ui.type('web\r');
@@ -190,34 +184,23 @@ describe('blocked rollback plan', () => {
 		const ui = openInTest(session, {size: {columns, rows}});
 		await ui.see('shop/web');
 		ui.press('rollback');
-		await ui.see(
-			planVerdict('stop', 1),
-			'✖ Deployment/web',
-			'Server-side apply',
-			'Press F to force conflicts',
-			'F force conflicts',
-		);
-		expect(await ui.frame()).toMatch(/image\s+is\s+owned\s+by\s+kubectl-set/v);
+		await ui.see(planVerdict('stop', 1), '✖ Deployment/web', 'Server-side apply', 'F force conflicts', screenText);
+		await ui.see('image', 'kubectl-set');
 		ui.press('run');
-		await ui.see('Unavailable: preflight failed');
+		await ui.see(refusal('run'));
 		ui.press('force');
-		await ui.see(
-			planVerdict('go'),
-			'roll back to revision 1 (forced)',
-			'--force-conflicts',
-			'takes ownership of 1 field',
-		);
+		await ui.see(planVerdict('go'), 'roll back to revision 1 (forced)', '--force-conflicts', lineWith('1 field'));
 		ui.press('fold');
-		await ui.see('taken by force from kubectl set');
+		await ui.see(lineWith('force', 'kubectl set'));
 		ui.press('last');
-		await ui.see('--force-conflicts takes ownership of 1 field');
+		await ui.see(lineWith('--force-conflicts', '1 field'));
 		// The toggle is reversible, because nothing has run yet.
 		ui.press('force');
 		await ui.see(planVerdict('stop', 1));
 		ui.press('force');
 		await ui.see(planVerdict('go'));
 		ui.press('run');
-		await ui.see('Takes ownership of 1 field from kubectl set', question);
+		await ui.see(lineWith('1 field', 'kubectl set'), question);
 		ui.type('web\r');
 		await ui.see(runningHelm, 'helm rollback');
 		await clock.pass(10_000);

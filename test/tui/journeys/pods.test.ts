@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {planVerdict, question, workingRelease} from '../../support/ui/conditions.ts';
+import {finishedRun, planVerdict, question, workingRelease} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, notice} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -18,14 +19,14 @@ describe('pod actions in the UI', () => {
 		await ui.see(workingRelease);
 		await ui.frame();
 		ui.type('P');
-		await ui.see('Select a pod and press P again.', `▸✔ ├ ${pod!}`);
+		await ui.see(notice('pod', 'P'), `▸✔ ├ ${pod!}`);
 		ui.type('P');
 		await ui.see(planVerdict('go'), `delete ${pod}`);
 		ui.press('run');
 		await ui.see(question);
 		expect(listPods()).toContain(pod);
 		ui.type('catalog\r');
-		await ui.see(`Deleted ${pod!}`);
+		await ui.see(lineWith('✔', pod!), finishedRun);
 		expect(listPods()).toEqual(others);
 	});
 
@@ -39,14 +40,14 @@ describe('pod actions in the UI', () => {
 		await openRelease(ui, 'shop/catalog');
 		await ui.see(workingRelease);
 		ui.type('T');
-		await ui.see('Select a workload and press T again.', '▸✔ Deployment/catalog');
+		await ui.see(notice('workload', 'T'), '▸✔ Deployment/catalog');
 		ui.type('T');
 		await ui.see(planVerdict('go'), 'restart deployment/catalog');
 		ui.press('run');
 		await ui.see(question);
 		expect(readDeployment()).not.toContain('kubectl.kubernetes.io/restartedAt');
 		ui.type('catalog\r');
-		await ui.see('Restarted deployment/catalog');
+		await ui.see(lineWith('deployment/catalog'), finishedRun);
 		expect(readDeployment()).toContain('kubectl.kubernetes.io/restartedAt');
 	});
 });

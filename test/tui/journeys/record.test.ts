@@ -2,6 +2,8 @@ import {describe, expect, it} from 'vitest';
 import type {Session} from '../../../source/session/types.ts';
 import {fail, ok} from '../../../source/shared/result.ts';
 import {openCluster} from '../../sequence/manifests.ts';
+import {question} from '../../support/ui/conditions.ts';
+import {lineWith, notice} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {buildBody} from '../../values/release.ts';
 
@@ -38,7 +40,7 @@ describe('Record tab', () => {
 		await ui.see('─▸ gzip ✔ ─▸ JSON', 'sh.helm.release.v1.web.v1');
 		for (const part of ['Manifest', 'Hooks', 'Order', 'Notes', 'Chart files']) {
 			ui.key('right');
-			await ui.see(`[${part}]`, `${part} of revision 1`);
+			await ui.see(`[${part}]`, lineWith(part, 'revision 1'));
 		}
 
 		ui.type('/.Values\r');
@@ -50,16 +52,16 @@ describe('Record tab', () => {
 	it('copies and saves redacted text until the user confirms, and journals the reveal', async () => {
 		const {ui, saved, session} = await openRecordTab();
 		ui.press('copy', 'save', 'open');
-		await ui.see('Wrote web-v1-values-redacted.yaml');
+		await ui.see(notice('web-v1-values-redacted.yaml'));
 		expect(saved.get('web-v1-values-redacted.yaml')).toMatch(/password: .?⟨#/v);
 		ui.press('reveal');
-		await ui.see('Type y to reveal');
+		await ui.see(question);
 		expect(ui.terminal.written()).not.toContain(password);
 		expect(ui.terminal.written()).not.toContain(toBase64(`db:\n  password: ${password}`));
 		ui.type('y\r');
 		await ui.see(password, 'SECRETS REVEALED');
 		ui.press('copy', 'save', 'open');
-		await ui.see('Wrote web-v1-values.yaml');
+		await ui.see(notice('web-v1-values.yaml'));
 		expect(saved.get('web-v1-values.yaml')).toContain(password);
 		expect(ui.terminal.written()).toContain(toBase64(`db:\n  password: ${password}`));
 		expect(await session.files.readJournal()).toMatchObject({

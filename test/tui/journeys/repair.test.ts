@@ -1,6 +1,7 @@
 import {describe, expect, it} from 'vitest';
-import {finishedRun, planVerdict, workingRelease} from '../../support/ui/conditions.ts';
+import {anyPlan, finding, finishedRun, planVerdict, screen, workingRelease} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -21,13 +22,14 @@ describe('repair in the UI', () => {
 				.toSorted();
 		const ui = openInTest(session, {size: {columns, rows}});
 		await openRelease(ui, 'shop/checkout');
-		await ui.see('are marked deployed');
+		await ui.see(finding('ledger-mismatch'));
 		ui.press('repair');
 		await ui.see(
-			'Available repairs for checkout',
-			'Keep revision 3 deployed',
-			'revision 2 is marked deployed',
+			screen('repairs'),
+			'revision 3',
+			'revision 2',
 			'helm-triage repair checkout --fix=deployed',
+			screenText,
 		);
 		ui.press('open');
 		await ui.see(
@@ -44,23 +46,23 @@ describe('repair in the UI', () => {
 		await clock.pass(1000);
 		// The repair list reloads after the action and is now empty.
 		ui.press('back');
-		await ui.see('No repairs are available for the release records of checkout.');
+		await ui.see(screen('repairs'), screenText);
 		ui.press('back');
 		await ui.see('1 Triage');
-		await ui.gone('are marked deployed');
+		await ui.gone(finding('ledger-mismatch'));
 		ui.press('undo');
-		await ui.see('Backups of checkout', 'repair', '1 release record');
+		await ui.see(screen('backups'), 'repair', '1 release record');
 		ui.press('open');
-		await ui.see(planVerdict('go'), 'Reverts the changes made by the repair');
+		await ui.see(planVerdict('go'), screenText);
 	});
 
 	it('opens the repair plan from the recommended option', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'legacy/billing');
-		await ui.see('Labels and body disagree');
+		await ui.see(finding('ledger-mismatch'));
 		ui.press('open');
-		await ui.see('repair: sync labels', 'Preflight');
+		await ui.see('repair: sync labels', anyPlan);
 	});
 
 	it('reports that a healthy release has no repairs', async () => {
@@ -69,8 +71,8 @@ describe('repair in the UI', () => {
 		await openRelease(ui, 'shop/catalog');
 		await ui.see(workingRelease);
 		ui.press('repair');
-		await ui.see('No repairs are available for the release records of catalog.');
+		await ui.see(screen('repairs'), screenText);
 		ui.press('open');
-		await ui.see('Unavailable: no option is selected');
+		await ui.see(refusal('open'));
 	});
 });

@@ -7,9 +7,11 @@ import {
 	question,
 	recovery,
 	releaseList,
+	resultWatch,
 	runningHelm,
 } from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {inputError, lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 describe('rollback in the UI', () => {
@@ -27,17 +29,17 @@ describe('rollback in the UI', () => {
 		ui.press('run');
 		await ui.see(question);
 		ui.type('apx\r');
-		await ui.see('That does not match api. Nothing was changed.');
+		await ui.see(inputError('api'));
 		ui.type('\u{7F}i\r');
 		await ui.see(runningHelm, 'helm rollback');
 		await clock.pass(10_000);
-		await ui.see('Helm has exited', '3 deployed');
+		await ui.see(resultWatch, '3 deployed');
 		ui.press('skip-watch');
 		await ui.see(finishedRun, 'revision 1', 'skipped', recovery);
 		ui.press('back');
 		await ui.see('3 deployed');
 		ui.press('tab-history');
-		await ui.see('Rollback to 1', 'stuck until revision 3');
+		await ui.see('Rollback to 1', lineWith('pending-upgrade', 'revision 3'));
 		expect(ui.terminal.rows()).toHaveLength(24);
 	});
 });

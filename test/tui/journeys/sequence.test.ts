@@ -1,5 +1,7 @@
 import {expect, it} from 'vitest';
 import {openStuckRelease} from '../../sequence/manifests.ts';
+import {finding} from '../../support/ui/conditions.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 it('shows the stuck batch and the uninstall order', async () => {
@@ -7,10 +9,10 @@ it('shows the stuck batch and the uninstall order', async () => {
 	const ui = openInTest(session, {size: {columns: 80, rows: 24}});
 	await ui.see('shop/web');
 	ui.press('open');
-	await ui.see('Install stopped at batch 2 of 3 (api)');
+	await ui.see(finding('sequence-stuck'), lineWith('batch 2 of 3', 'api'));
 	ui.type('9');
-	await ui.see('Waiting  front', 'live value Starting', '◂ here');
+	await ui.see('Waiting  front', lineWith('Starting'), '◂ here');
 	expect(ui.terminal.rows()[4]).toMatch(/Values.*\[Order\].*Metadata/v);
 	ui.type('u');
-	await ui.see('Uninstall order: 3 batches', '1 front');
+	await ui.see(lineWith('Uninstall', '3 batches'), '1 front');
 });

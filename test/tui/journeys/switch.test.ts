@@ -10,6 +10,7 @@ import {listContexts, openContext} from '../../../source/startup/contexts.ts';
 import {createRealSession, sessionOptions} from '../../support/builders/session-options.ts';
 import {planVerdict} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, notice, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -26,7 +27,7 @@ describe('namespace picker', () => {
 		ui.type('shop\r');
 		await ui.see('demo › shop', 'catalog');
 		ui.press('run');
-		await ui.see('r (run) works on a plan');
+		await ui.see(notice('run'));
 		expect(await ui.frame()).not.toContain('fraud');
 		ui.type(':ns\rall\r');
 		await ui.see('demo › all namespaces', 'payments/api');
@@ -40,9 +41,9 @@ describe('namespace picker', () => {
 		});
 		await ui.see('RELEASE');
 		ui.press('namespace');
-		await ui.see('Type any namespace. Denied.');
+		await ui.see(lineWith('Denied.'));
 		ui.type('team/\r');
-		await ui.see('No namespace matches');
+		await ui.see('team/', screenText);
 		ui.type('\u{7F}\r');
 		expect(await ui.frame()).toContain('demo › team');
 	});
@@ -92,7 +93,7 @@ describe('context picker', () => {
 		const ui = openInTest(await createRealSession(options), {options});
 		await ui.see('default/preprod-app');
 		ui.type(':ctx\rbroken\r');
-		await ui.see('Cannot switch to broken', 'default/preprod-app');
+		await ui.see(notice('broken'), 'default/preprod-app');
 		ui.type(':ctx\rprod\r');
 		await ui.see(' prod › all namespaces', 'default/prod-app');
 		expect(await ui.frame()).not.toContain('preprod');

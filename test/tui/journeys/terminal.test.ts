@@ -1,7 +1,9 @@
 import {describe, expect, it} from 'vitest';
 import {runCli} from '../../cli/host.ts';
+import {selectedOption} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
 import {open} from '../../support/ui/drive.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -39,7 +41,7 @@ describe('terminal handling', () => {
 			{columns: 200, rows: 60},
 		]) {
 			ui.resize(size);
-			await ui.see('▸ Roll back to revision 1', 'esc back');
+			await ui.see(selectedOption('rollback'), lineWith('▸', 'revision 1'), 'esc back');
 			const frame = await ui.frame();
 			const lines = frame.split('\n');
 			expect(lines).toHaveLength(size.rows);
@@ -71,7 +73,7 @@ describe('terminal handling', () => {
 	it('reports a terminal that is too small and recovers after a resize', async () => {
 		const {session} = await demoSession();
 		const ui = openInTest(session, {size: {columns: 30, rows: 8}});
-		await ui.see('Terminal too small: 30x8');
+		await ui.see(lineWith('30x8'));
 		ui.resize({columns: 80, rows: 24});
 		await ui.see('payments/api');
 	});
@@ -81,7 +83,7 @@ describe('terminal handling', () => {
 		const ui = openInTest(session, {environment: {LANG: 'C', TERM: 'vt100'}});
 		await ui.see('> down     data/kafka', '.        legacy/wiki', '* live');
 		await openRelease(ui, 'payments/api');
-		await ui.see('> Roll back to revision 1');
+		await ui.see(selectedOption('rollback'), lineWith('> ', 'revision 1'));
 		ui.press('tab-history');
 		await ui.see('2  pending-upgrade', '1  deployed', '+- R roll back');
 		ui.press('machine');

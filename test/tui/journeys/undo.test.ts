@@ -1,7 +1,17 @@
 import {describe, expect, it} from 'vitest';
-import {finishedRun, option, planVerdict, question, runningHelm} from '../../support/ui/conditions.ts';
+import {
+	anyPlan,
+	finishedRun,
+	option,
+	planVerdict,
+	question,
+	resultWatch,
+	runningHelm,
+	screen,
+} from '../../support/ui/conditions.ts';
 import {demoSession, type DemoSession} from '../../support/ui/demo-session.ts';
 import type {Driver} from '../../support/ui/drive.ts';
+import {lineWith, refusal, screenText} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {backToList, openRelease} from '../../support/ui/walk.ts';
 
@@ -12,7 +22,7 @@ const markRevisionFailed = async (driver: Driver): Promise<void> => {
 	driver.press('down', 'open');
 	await driver.see(planVerdict('go'), 'mark failed');
 	driver.type('rapi\r');
-	await driver.see('Watching for a late write');
+	await driver.see(resultWatch);
 	driver.press('skip-watch');
 	await driver.see(finishedRun, 'undo');
 };
@@ -35,12 +45,7 @@ describe('undo in the UI', () => {
 		expect(getRecordStatus(demo, latestRecordName)).toBe('failed');
 		await demo.clock.pass(1000);
 		ui.press('undo');
-		await ui.see(
-			planVerdict('go'),
-			'restore',
-			'Reverts the changes made by the unlock',
-			'info.status: "failed" → "pending-upgrade"',
-		);
+		await ui.see(planVerdict('go'), 'restore', 'info.status: "failed" → "pending-upgrade"', screenText);
 		ui.press('run');
 		await ui.see(question);
 		ui.type('api\r');
@@ -48,11 +53,11 @@ describe('undo in the UI', () => {
 		expect(getRecordStatus(demo, latestRecordName)).toBe('pending-upgrade');
 		// The backups list both the unlock and the undo.
 		ui.press('back');
-		await ui.see('Unlocked api');
+		await ui.see(finishedRun, 'mark failed');
 		ui.press('back');
 		await ui.see('1 Triage', '2 pending-upgrade');
 		ui.press('undo');
-		await ui.see('Backups of api', 'undo', 'unlock', 'succeeded');
+		await ui.see(screen('backups'), 'undo', 'unlock', 'succeeded');
 		expect(ui.terminal.rows()).toHaveLength(rows);
 	});
 
@@ -62,7 +67,7 @@ describe('undo in the UI', () => {
 		await openRelease(ui, 'payments/api');
 		await ui.see(option('mark-failed'));
 		ui.press('undo');
-		await ui.see('Nothing to undo: helm-triage has not changed api from this machine.');
+		await ui.see(screen('backups'), screenText);
 		ui.press('back');
 		await ui.see('1 Triage');
 		ui.press('back');
@@ -70,16 +75,16 @@ describe('undo in the UI', () => {
 		ui.press('back');
 		await ui.see('1 Triage', '2 failed');
 		ui.press('undo');
-		await ui.see('Backups of api', 'unlock', 'succeeded', '1 release record', '2 records saved; then patch');
+		await ui.see(screen('backups'), 'unlock', 'succeeded', '1 release record', lineWith('2 records', 'patch'));
 		await demo.clock.pass(1000);
 		ui.press('open');
 		await ui.see(planVerdict('go'), 'restore');
 		ui.type('rapi\r');
 		await ui.see(finishedRun);
 		ui.press('back');
-		await ui.see('Backups of api', 'undo', 'unlock');
+		await ui.see(screen('backups'), 'undo', 'unlock');
 		ui.press('down', 'open');
-		await ui.see(planVerdict('stop'), 'nothing-to-undo', 'Every release record already matches the backup.');
+		await ui.see(planVerdict('stop'), 'nothing-to-undo', screenText);
 	});
 
 	it('restores only the ConfigMaps that a Helm rollback overwrote', async () => {
@@ -92,19 +97,19 @@ describe('undo in the UI', () => {
 		ui.type('rapi\r');
 		await ui.see(runningHelm, 'helm rollback');
 		await demo.clock.pass(10_000);
-		await ui.see('Helm has exited');
+		await ui.see(resultWatch);
 		ui.press('skip-watch');
 		await ui.see(finishedRun, 'revision 1');
 		ui.press('undo');
-		await ui.see('Unavailable: Helm applied this change; use an upgrade or rollback instead');
+		await ui.see(refusal('undo'));
 		ui.press('back');
 		await ui.see('1 Triage');
 		ui.press('tab-history');
 		await ui.see('Rollback to 1');
 		await backToList(ui);
 		ui.press('undo');
-		await ui.see('in this cluster', 'payments/api', 'rollback', '1 ConfigMap');
+		await ui.see(screen('backups'), 'payments/api', 'rollback', '1 ConfigMap');
 		ui.press('open');
-		await ui.see('Only Secrets and ConfigMaps are restored');
+		await ui.see(anyPlan, lineWith('Secrets', 'ConfigMaps'));
 	});
 });

@@ -1,6 +1,16 @@
 import {describe, expect, it} from 'vitest';
-import {finishedRun, planVerdict, question, runningHelm} from '../../support/ui/conditions.ts';
+import {
+	emptyList,
+	finding,
+	finishedRun,
+	option,
+	planVerdict,
+	question,
+	runningHelm,
+	selectedOption,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -12,7 +22,7 @@ describe('uninstall in the UI', () => {
 		const {session, clock, memory} = await demoSession();
 		const ui = openInTest(session, {size: {columns, rows}});
 		await openRelease(ui, 'shop/orders');
-		await ui.see('drifted from revision 1');
+		await ui.see(finding('drift'));
 		ui.press('uninstall');
 		await ui.see('loses-values');
 		ui.press('acknowledge');
@@ -30,23 +40,18 @@ describe('uninstall in the UI', () => {
 		ui.type('orders\r');
 		await ui.see(runningHelm, 'helm uninstall');
 		ui.press('back');
-		await ui.see('ctrl-o shows it');
+		await ui.see('ctrl-o');
 		ui.press('stop');
-		await ui.see('Interrupt Helm?', 'stay uninstalling');
+		await ui.see(question, 'uninstalling');
 		ui.key('escape');
 		await clock.pass(10_000);
-		await ui.see(
-			'Uninstalled orders',
-			'All 4 resources were deleted',
-			'1 deployed  deleted',
-			'release "orders" uninstalled',
-		);
+		await ui.see(finishedRun, lineWith('4 resources'), '1 deployed  deleted', 'release "orders" uninstalled');
 		expect(memory.records.all().some(({object: {name}}) => name === 'sh.helm.release.v1.orders.v1')).toBe(false);
 		expect(ui.terminal.rows()).toHaveLength(rows);
 		// Undo restores the release records, but not the workloads.
 		await clock.pass(1000);
 		ui.press('back', 'back');
-		await ui.see('No release matches');
+		await ui.see(emptyList);
 		ui.press('undo');
 		await ui.see('shop/orders', 'uninstall', 'release record');
 		ui.press('open');
@@ -61,9 +66,9 @@ describe('uninstall in the UI', () => {
 		const {session, clock} = await demoSession();
 		const ui = openInTest(session);
 		await openRelease(ui, 'preview/web-pr-1482');
-		await ui.see('The uninstall did not finish', 'Uninstall again');
+		await ui.see(finding('uninstall-stuck'), option('uninstall'));
 		ui.press('last', 'up');
-		await ui.see('▸ Uninstall again', '--acknowledge=finalizer-may-hang');
+		await ui.see(selectedOption('uninstall'), '--acknowledge=finalizer-may-hang');
 		ui.press('open');
 		await ui.see(planVerdict('stop', 1), 'finalizer-may-hang', 'example.test/guard');
 		ui.press('acknowledge');
@@ -72,6 +77,6 @@ describe('uninstall in the UI', () => {
 		ui.type('web-pr-1482\r');
 		await ui.see(runningHelm, 'helm uninstall');
 		await clock.pass(70_000);
-		await ui.see('Uninstalled web-pr-1482', 'waiting for finalizer');
+		await ui.see(finishedRun, lineWith('finalizer'));
 	});
 });

@@ -1,6 +1,15 @@
 import {describe, expect, it} from 'vitest';
-import {finding, finishedRun, option, planVerdict, question, releaseList} from '../../support/ui/conditions.ts';
+import {
+	finding,
+	finishedRun,
+	option,
+	planVerdict,
+	question,
+	releaseList,
+	resultWatch,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith, refusal} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 describe('unlock in the UI', () => {
@@ -18,23 +27,18 @@ describe('unlock in the UI', () => {
 		await ui.see(finding('stale-upgrade-lock'), option('mark-failed'));
 		ui.press('down');
 		ui.press('open');
-		await ui.see(
-			planVerdict('go'),
-			'mark failed',
-			'info.status: "pending-upgrade" → "failed"',
-			'mark revision 2 failed',
-		);
+		await ui.see(planVerdict('go'), 'mark failed', 'info.status: "pending-upgrade" → "failed"', 'revision 2');
 		ui.press('run');
 		await ui.see(question);
 		ui.type('api\r');
-		await ui.see('Watching for a late write');
+		await ui.see(resultWatch);
 		// The key goes back until it reaches the release list, where it would quit.
 		ui.press('quit');
-		await ui.see('1 Triage', 'ctrl-o shows it');
+		await ui.see('1 Triage', 'ctrl-o');
 		ui.press('quit');
 		await ui.see('1 of 23');
 		ui.press('quit');
-		await ui.see('Unavailable: the release is being watched');
+		await ui.see(refusal('quit'));
 		ui.press('open');
 		await ui.see('1 Triage');
 		ui.press('stop');
@@ -49,6 +53,6 @@ describe('unlock in the UI', () => {
 		ui.press('back');
 		await ui.see('2 failed');
 		ui.press('tab-history');
-		await ui.see('Marked failed by helm-triage, was pending-upgrade');
+		await ui.see(lineWith('helm-triage', 'pending-upgrade'));
 	});
 });

@@ -1,6 +1,14 @@
 import {describe, expect, it} from 'vitest';
-import {planVerdict, question, runningHelm, workingRelease} from '../../support/ui/conditions.ts';
+import {
+	failedPlanning,
+	finishedRun,
+	planVerdict,
+	question,
+	runningHelm,
+	workingRelease,
+} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 import {openRelease} from '../../support/ui/walk.ts';
 
@@ -13,9 +21,9 @@ describe('upgrade in the UI', () => {
 		await openRelease(ui, 'shop/catalog');
 		await ui.see(workingRelease);
 		ui.type('V');
-		await ui.see('with which values?', '$EDITOR');
+		await ui.see(question, '$EDITOR');
 		ui.type('edit\r');
-		await ui.see('Cannot parse the edited values');
+		await ui.see(failedPlanning, lineWith('values'));
 		ui.press('reload');
 		await ui.see(planVerdict('go'), 'unchanged');
 		ui.press('reload');
@@ -26,7 +34,7 @@ describe('upgrade in the UI', () => {
 		ui.type('catalog\r');
 		await ui.see(runningHelm, 'helm upgrade');
 		await clock.pass(10_000);
-		await ui.see('Upgraded catalog');
+		await ui.see(finishedRun);
 		expect(await ui.frame()).toContain('deployed');
 	});
 });

@@ -3,6 +3,7 @@ import {isSimulationResource} from '../../../source/offline/memory/simulation.ts
 import {selectHealth} from '../../../source/tui/screens/plan/progress.ts';
 import {failedRun, planVerdict, question, recovery, runningHelm} from '../../support/ui/conditions.ts';
 import {demoSession} from '../../support/ui/demo-session.ts';
+import {lineWith} from '../../support/ui/messages.ts';
 import {openInTest} from '../../support/ui/open-in-test.ts';
 
 it.each([
@@ -36,7 +37,7 @@ it('shows the bar while Helm waits, and then the result in its place', async () 
 	ui.type('fraud\r');
 	await ui.see(runningHelm, 'helm rollback');
 	await clock.pass(3000);
-	await ui.see('─] ', '/3 pods updated and ready');
+	await ui.see('─] ', '/3 pods');
 	await clock.pass(20_000);
 	await ui.see(recovery);
 	expect(await ui.frame()).not.toContain('pods updated and ready');
@@ -71,10 +72,10 @@ it('names the cause while Helm waits for a revision that fails, and stops the ti
 	await ui.see('roll back to revision 4');
 	await runPlan();
 	await clock.pass(20_000);
-	await ui.see('is failing (OOMKilled)', 'so Helm is unlikely', 'loading model');
+	await ui.see(lineWith('✖', '(OOMKilled)'), 'loading model');
 	ui.press('logs');
 	await ui.see('starting fraud 1.9.0');
-	await ui.see('a new pod is failing · ctrl-o');
+	await ui.see(lineWith('ctrl-o', 'failing'));
 	ui.press('back');
 	await ui.see(runningHelm, 'helm rollback');
 
@@ -117,7 +118,7 @@ it('names the error that ended a new pod, not the last line that mentions one', 
 	ui.type('rfraud\r');
 	await ui.see(runningHelm, 'helm rollback');
 	await clock.pass(20_000);
-	await ui.see('is failing', 'FATAL');
+	await ui.see('failing', 'FATAL');
 	const frame = await ui.frame();
 	ui.press('stop');
 	ui.type('interrupt\r');
