@@ -27,6 +27,8 @@ export type Terminal = {
 	readonly maxFps: number;
 	/** Lets a test wait for a state. Each kube context has its own store. */
 	readonly onStore?: (store: Store<RootState, UiMessage>) => void;
+	/** Lets a test decide when an effect runs. */
+	readonly wrapEffects?: (handlers: EffectHandlers) => EffectHandlers;
 };
 
 const getTerminalSize = ({stdout}: Terminal): TerminalSize => ({
@@ -132,7 +134,7 @@ export const runTui = async (
 	};
 
 	const runner = createEffectRunner(
-		useCases,
+		terminal.wrapEffects?.(useCases) ?? useCases,
 		(owner, event) => {
 			// Newly learned secrets may occur in text that is already cached.
 			show.forget();

@@ -65,11 +65,34 @@ export const open = (
 	const terminal = virtualTerminal(size);
 	const stateListeners = new Set<() => void>();
 	let state: RootState | null = null;
+	const untilListIsShown = async (): Promise<void> =>
+		new Promise(resolve => {
+			const check = (): void => {
+				if (state?.screens.length !== 1) {
+					return;
+				}
+
+				stateListeners.delete(check);
+				resolve();
+			};
+
+			stateListeners.add(check);
+			check();
+		});
 	const running = startTui(session, options ?? {environment}, {
 		stdout: terminal.stdout,
 		stdin: terminal.stdin,
 		environment,
 		maxFps: 1000,
+		// Otherwise every test that advances the clock would triage all releases behind the screen that it is about.
+		wrapEffects: handlers => ({
+			...handlers,
+			async *'summarize-release'(input, signal) {
+				await untilListIsShown();
+				signal.throwIfAborted();
+				return yield* handlers['summarize-release'](input, signal);
+			},
+		}),
 		onStore(store) {
 			store.subscribe(() => {
 				state = store.state();

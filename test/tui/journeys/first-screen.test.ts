@@ -39,8 +39,8 @@ describe('Triage tab', () => {
 		const {ui, clock} = await openDemo('payments/fraud');
 		await ui.see('✖ down', '1Gi → 64Mi', 'helm-triage rollback fraud 3', '▸ 6m');
 		expect(await ui.frame()).not.toMatch(/Avoid|Undo|\(certain\)/v);
-		await clock.pass(120_000);
-		await ui.see('▸ 8m');
+		await clock.pass(60_000);
+		await ui.see('▸ 7m');
 		ui.press('fold');
 		await ui.see(screen('evidence'), 'exit code 137');
 	});
