@@ -2,7 +2,7 @@ import {listSelectedPods} from '../graph/queries.ts';
 import type {ResourceGraph} from '../graph/types.ts';
 import {mergeWarnings} from '../health/events.ts';
 import {evaluatePods, isWorkloadFailure, toEventTarget, type WorkloadDependents} from '../health/owned-pods.ts';
-import type {EvaluatedPod} from '../health/pods.ts';
+import {labelPod, type EvaluatedPod} from '../health/pods.ts';
 import type {EventRecord, EventTarget, HealthStatus, LogSource, WarningEvent} from '../health/types.ts';
 import {getAnnotations, getContainers, isPodReady, objectAt, textAt, timeAt} from '../kubernetes/fields.ts';
 import {getIntegerField} from '../kubernetes/object-fields.ts';
@@ -87,17 +87,6 @@ export function findPodRevision(pod: ApiObject, templates: StoredTemplates): num
 		.map(({revision, template}) => ({revision, score: scoreMatch(template, pod)}))
 		.toSorted((a, b) => b.score - a.score);
 	return best?.revision ?? null;
-}
-
-function labelPod({problem, phase}: EvaluatedPod): string {
-	const reason = problem?.reason ?? null;
-	if (reason === 'Unhealthy') {
-		return `${problem!.code.replace('-', ' ')} fails`;
-	}
-
-	return reason === 'ContainersNotReady'
-		? 'not ready'
-		: (reason ?? (phase === 'Succeeded' ? 'Completed' : (phase ?? 'Unknown')));
 }
 
 function toPodNode(

@@ -319,3 +319,15 @@ export const evaluateStandalonePod: KindEvaluator = (object, {now, warnings}) =>
 	const {status, reason, headline} = evaluatePod(object, warnings, now);
 	return {status, reason, headline};
 };
+
+/** The status that kubectl shows, unless it says nothing about the problem. */
+export function labelPod({problem, phase}: EvaluatedPod): string {
+	const reason = problem?.reason ?? null;
+	if (reason === 'Unhealthy') {
+		return `${problem!.code.replace('-', ' ')} fails`;
+	}
+
+	return reason === 'ContainersNotReady'
+		? 'not ready'
+		: (reason ?? (phase === 'Succeeded' ? 'Completed' : (phase ?? 'Unknown')));
+}

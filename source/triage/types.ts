@@ -246,12 +246,24 @@ export type Facts = GitOpsSubjectFacts &
 	};
 
 /** A problem as it is reported. `recommended` is null if no action is needed or the evidence is inconclusive. */
+/** A shorter headline, and the clauses of the title that become rows below it. */
+export type SplitTitle = {
+	readonly headline: string;
+	/** Of the headline alone. */
+	readonly confidence: Confidence;
+	/** What happened to Helm's operation. */
+	readonly operation: string | null;
+	readonly logged: string | null;
+};
+
 export type Finding = {
 	readonly row: RuleId;
 	readonly severity: Severity;
 	readonly confidence: Confidence;
 	/** A one-sentence summary of the problem. */
 	readonly title: string;
+	/** Set if the title is too long for the first screen. */
+	readonly split?: SplitTitle | undefined;
 	/** The impact on what the user can do next. */
 	readonly meaning: string;
 	readonly evidence: readonly Evidence[];
@@ -290,6 +302,8 @@ export type Failure = {
 	/** From where requests come in to the resource that fails. */
 	readonly path: readonly ResourceReference[];
 	readonly status: string;
+	/** The parts of the status of a pod. `code` is the cause that a part stands for. */
+	readonly details?: ReadonlyArray<{readonly text: string; readonly code?: string | undefined}>;
 };
 
 /** The lines of one container that differ only in numbers, addresses and IDs. */

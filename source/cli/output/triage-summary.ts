@@ -5,8 +5,9 @@ import {formatCount} from '../../shared/format.ts';
 import {safeLiteral, type SafeText} from '../../shared/safe-text.ts';
 import {getDisplayWidth} from '../../shared/text-layout.ts';
 import {splitNeeds} from '../../triage/prerequisites.ts';
+import {getLead} from '../../triage/render/lead.ts';
 import {fitRows, listRows, type Row} from '../../triage/render/rows.ts';
-import {confidenceLabels, describeChecks, hasLead, isListed, listOptions} from '../../triage/render/view.ts';
+import {describeChecks, hasLead, isListed, listOptions} from '../../triage/render/view.ts';
 import type {Finding, Option, Triage} from '../../triage/types.ts';
 import {formatRow, formatRows} from './evidence.ts';
 import {formatFindingTeamNote, formatHeader, formatHealth} from './findings.ts';
@@ -63,10 +64,10 @@ function formatHeadline(triage: Triage, finding: Finding | undefined, output: Ou
 		return formatHealth(triage, output);
 	}
 
-	const {title, confidence, severity} = finding;
-	const checked = severity === 'info' && triage.lock === null ? describeChecks(triage) : null;
+	const {headline, doubt} = getLead(triage, finding);
+	const checked = finding.severity === 'info' && triage.lock === null ? describeChecks(triage) : null;
 	return compact([
-		confidence === 'certain' ? title : `${title} (${confidenceLabels[confidence]})`,
+		doubt === null ? headline : `${headline} (${doubt})`,
 		checked !== null && `Checked: ${checked}.`,
 	]).flatMap(text => wrapLine(text, output));
 }
@@ -111,6 +112,11 @@ function formatAdvice(
 	];
 }
 
+const listSummaryRows = (triage: Triage, finding: Finding | undefined): readonly Row[] => [
+	...(finding === undefined ? [] : getLead(triage, finding).rows),
+	...listRows(triage, finding),
+];
+
 const maxExtras = 6;
 
 function layOutSummary(triage: Triage, context: SummaryContext): Summary {
@@ -118,7 +124,7 @@ function layOutSummary(triage: Triage, context: SummaryContext): Summary {
 	const finding = getMainFinding(triage, output);
 	const headline = [...preface, formatHeader(triage, output), ...formatHeadline(triage, finding, output)];
 	const isBare = finding === undefined && !hasLead(triage) && triage.unknown.length === 0;
-	const rows = isBare ? [] : listRows(triage, finding);
+	const rows = isBare ? [] : listSummaryRows(triage, finding);
 	const fit = (candidates: readonly Row[], height: number): readonly Row[] =>
 		fitRows(candidates, height, row => formatRow(row, output).length);
 	const keyRows = rows.filter(({priority}) => priority <= maxKeyPriority);
@@ -167,7 +173,7 @@ export function formatRest(unplanned: Triage, triage: Triage, context: SummaryCo
 	}
 
 	const {rows, advice} = layOutSummary(triage, context);
-	const known = new Set(listRows(unplanned, getMainFinding(unplanned, output)).map(({text}) => text));
+	const known = new Set(listSummaryRows(unplanned, getMainFinding(unplanned, output)).map(({text}) => text));
 	const added = rows.filter(({section, text}) => section !== 'Timeline' && !known.has(text));
 	return joinBlocks(formatRows(added, output), advice);
 }

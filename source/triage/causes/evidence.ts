@@ -90,7 +90,7 @@ export const buildStatusAgeEvidence = (revision: Revision, facts: Facts): Eviden
 
 export const buildDeployedEvidence = (deployed: Revision | null): Evidence =>
 	deployed === null
-		? createRecordEvidence(null, 'no revision is labeled deployed')
+		? {...createRecordEvidence(null, 'no revision is labeled deployed'), kind: 'status'}
 		: {...createRecordEvidence(deployed, `deployed revision: ${summarizeDescription(deployed)}`), kind: 'status'};
 
 /** Reports the last writer of a record, unless it was Helm. */

@@ -1,9 +1,10 @@
 /** What fails: in the release, on the way to it, and beside it. */
 import {isBatchKind} from '../../health/owned-pods.ts';
-import {evaluatePod, type EvaluatedPod} from '../../health/pods.ts';
-import {isPodReady, objectAt, textAt} from '../../kubernetes/fields.ts';
+import {evaluatePod, labelPod, type EvaluatedPod} from '../../health/pods.ts';
+import {isPodActive, isPodReady, objectAt, textAt} from '../../kubernetes/fields.ts';
 import {getLiveObjectName} from '../../kubernetes/resource-name.ts';
 import {getDesiredPods} from '../../kubernetes/workloads.ts';
+import {compact} from '../../shared/compact.ts';
 import {formatCount} from '../../shared/format.ts';
 import type {ApiObject} from '../../shared/json.ts';
 import {formatShortDuration, parseTimestamp} from '../../shared/time.ts';
@@ -44,10 +45,10 @@ export const getFailurePaths = perFacts(
 	facts => new Map(listSymptoms(facts).map(({workload}) => [workload, findPath(facts, workload)])),
 );
 
-function describeSymptom({workload, pod, errors}: Symptom): string {
+function describeSymptom({workload, pod, errors}: Symptom): Pick<Failure, 'status' | 'details'> {
 	if (errors !== null) {
 		const what = errors.errors[0]!.request === null ? 'log entries are errors' : 'requests failed';
-		return `ready, but ${errors.errors.length} of the last ${errors.total} ${what}`;
+		return {status: `ready, but ${errors.errors.length} of the last ${errors.total} ${what}`};
 	}
 
 	const ready = workload.pods?.filter(item => isPodReady(item)).length;
@@ -55,22 +56,28 @@ function describeSymptom({workload, pod, errors}: Symptom): string {
 	const count = ready === undefined || isBatchKind(workload.kind) ? null : `${ready}/${desired} ready`;
 	if (pod === null) {
 		const {podRejection, reason} = workload.health;
-		return count !== null && podRejection
-			? `${count}, FailedCreate: ${podRejection}`
-			: (reason ?? count ?? 'not ready');
+		return {
+			status:
+				count !== null && podRejection
+					? `${count}, FailedCreate: ${podRejection}`
+					: (reason ?? count ?? 'not ready'),
+		};
 	}
 
 	const run = pod.containers.find(({name}) => name === pod.container)?.lastRun;
-	const duration = typeof run?.durationMs === 'number' ? ` after ${formatShortDuration(run.durationMs / 1000)}` : '';
-	const state = [
-		pod.problem?.reason ?? pod.phase,
-		pod.restarts > 0 && formatCount(pod.restarts, 'restart'),
-		typeof run?.exitCode === 'number' && `exit code ${run.exitCode}${duration}`,
-	]
-		.filter(Boolean)
-		.join(', ');
-	const isSurplus = ready !== undefined && ready >= desired && !pod.ready;
-	return count === null ? state : `${count}${isSurplus ? '; another pod:' : ','} ${state}`;
+	// During a rollout, the old pods can make up the desired number.
+	const isSurplus = count !== null && ready! >= desired && !pod.ready;
+	const active = workload.pods?.filter(item => isPodActive(item)) ?? [];
+	const unready = active.filter(item => !isPodReady(item)).length;
+	const readiness = isSurplus && unready > 0 ? `${unready} of ${active.length} pods not ready` : count;
+	const details = compact([
+		readiness !== null && {text: readiness},
+		(readiness === null || pod.problem?.code !== 'pod-not-ready') && {text: labelPod(pod), code: pod.problem?.code},
+		pod.restarts > 0 && {text: formatCount(pod.restarts, 'restart')},
+		typeof run?.exitCode === 'number' && {text: `exit code ${run.exitCode}`},
+		typeof run?.durationMs === 'number' && {text: `ran for ${formatShortDuration(run.durationMs / 1000)}`},
+	]);
+	return {status: details.map(({text}) => text).join(', '), details};
 }
 
 /** The deepest come first. */
@@ -79,7 +86,7 @@ const listWorkloadFailures = (facts: Facts): readonly Failure[] =>
 		.map((symptom): Failure => ({
 			type: symptom.errors === null ? 'unready' : 'errors',
 			path: getFailurePaths(facts).get(symptom.workload)!,
-			status: describeSymptom(symptom),
+			...describeSymptom(symptom),
 		}))
 		.toSorted((a, b) => b.path.length - a.path.length);
 
@@ -140,13 +147,15 @@ const listWarnings = (facts: Facts): readonly Failure[] =>
 	);
 
 /** A pod stays unready while one container has finished and another, such as a sidecar, runs on. */
-function describeUnreadyPod({containers, problem, phase}: EvaluatedPod): string {
-	const main = containers.filter(({role}) => role === 'container');
+function describeUnreadyPod(pod: EvaluatedPod): string | null {
+	const main = pod.containers.filter(({role}) => role === 'container');
 	const finished = main.find(({status}) => textAt(status, 'state.terminated.exitCode') === '0');
 	const running = main.find(({status}) => 'running' in objectAt(status, 'state'));
-	return finished && running && finished.restartPolicy !== 'Always'
-		? `container ${finished.name} has finished, but ${running.name} still runs`
-		: `${problem?.reason ?? phase}`;
+	if (finished && running && finished.restartPolicy !== 'Always') {
+		return `container ${finished.name} has finished, but ${running.name} still runs`;
+	}
+
+	return pod.problem?.code === 'pod-not-ready' ? null : labelPod(pod);
 }
 
 /** A younger pod that nothing complains about is only starting. */
@@ -170,7 +179,10 @@ const listFailingNeighbors = perFacts((facts): readonly Failure[] => {
 			unready.length === pods.length
 				? formatCount(pods.length, 'pod')
 				: `${unready.length} of ${pods.length} pods`;
-		return [{type: 'neighbor', path: [resource], status: `${count} not ready: ${describeUnreadyPod(worst)}`}];
+		const reason = describeUnreadyPod(worst);
+		return [
+			{type: 'neighbor', path: [resource], status: `${count} not ready${reason === null ? '' : `: ${reason}`}`},
+		];
 	};
 
 	return [...Map.groupBy(others, pod => JSON.stringify(getPodOwner(pod))).values()].flatMap(pods => describe(pods));

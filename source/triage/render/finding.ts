@@ -1,29 +1,12 @@
-import {getLastRevision} from '../../release/history/revisions.ts';
 import {formatCount} from '../../shared/format.ts';
 import {toReference, compareImpact} from '../causes/cause.ts';
 import {createEvidence} from '../causes/evidence.ts';
-import {lowercaseFirst} from '../detect/operations/failure.ts';
 import {quoteLogError} from '../detect/operations/log-errors.ts';
 import {isNote, lockRuleIds, supportingRuleIds} from '../link/rank.ts';
 import type {Diagnosis} from '../link/types.ts';
-import {formatOperation} from '../revisions.ts';
 import type {Evidence, Facts, Finding} from '../types.ts';
 import {explainSymptom} from './headline.ts';
-
-function formatTitle({history}: Facts, summary: string, {root, states}: Diagnosis): string {
-	const [state] = states;
-	const last = getLastRevision(history);
-	if (state && (lockRuleIds.includes(state.rule) || state.rule === 'sequence-stuck')) {
-		return `${state.summary}. ${summary}.`;
-	}
-
-	if (state === undefined || last?.status !== 'failed') {
-		return `${summary}.`;
-	}
-
-	const outcome = states.some(({rule}) => rule === 'wait-timed-out') ? 'timed out' : 'failed';
-	return `${formatOperation(last)} ${outcome}: ${root.startsWithWord ? lowercaseFirst(summary) : summary}.`;
-}
+import {renderTitle} from './title.ts';
 
 /** Once a cause explains one of these states, the timeline and the failing resources show all of its evidence. */
 const impliedRuleIds: ReadonlySet<Finding['row']> = new Set([
@@ -83,7 +66,7 @@ export function renderFinding(facts: Facts, diagnosis: Diagnosis, all: readonly 
 		row: rule,
 		severity,
 		confidence: state && isLock ? state.confidence : root.confidence,
-		title: formatTitle(facts, summary + (explanation?.text ?? ''), diagnosis),
+		...renderTitle(facts, diagnosis, summary, explanation),
 		meaning:
 			state && (isLock || rule === 'hook-failed') ? `${impact.summary} ${state.impact.summary}` : impact.summary,
 		impact,

@@ -8,10 +8,10 @@ import type {Diagnosis} from '../link/types.ts';
 import type {Change, Facts, Setting} from '../types.ts';
 
 /** `text` continues the summary of a cause, and starts with its own punctuation. */
-type Explanation = {readonly text: string; readonly setting?: Setting['topic']};
+export type Explanation = {readonly text: string; readonly setting?: Setting['topic']};
 
 /** The timeline has the values of a longer change. */
-const maxChangeLength = 100;
+const maxChangeLength = 60;
 
 /** Example: `cacheHost (cache → cahce)`. */
 function describeField({parts, description}: Change): string {

@@ -13,7 +13,7 @@ const reportIfUnknown = (fact: MaybeKnown<unknown>, what: string): readonly Unch
 	}
 
 	const {why, verb = null} = fact;
-	const reason = {'not-asked': 'not checked', forbidden: 'permission denied', failed: 'read failed'}[why];
+	const reason = {'not-asked': 'skipped', forbidden: 'permission denied', failed: 'read failed'}[why];
 	return [{what: `${what}: ${reason}`, verb}];
 };
 

@@ -1,4 +1,5 @@
 /** Turns the evidence into rows for a screen, each with a priority that decides whether there is room for it. */
+import {formatImageChange} from '../../diff/condense.ts';
 import {formatCount, joinWithAnd} from '../../shared/format.ts';
 import {formatShortDuration, formatUtcTime} from '../../shared/time.ts';
 import {formatResource} from '../causes/cause.ts';
@@ -7,6 +8,7 @@ import {formatChange} from '../changes.ts';
 import {maxErrorLength, shortenError} from '../detect/pods/crash-output.ts';
 import {isSameResource} from '../facts/workloads.ts';
 import type {
+	Change,
 	Evidence,
 	Failure,
 	Finding,
@@ -19,6 +21,8 @@ import type {
 import {affectsUsers} from '../verdict.ts';
 
 const sectionLabels = [
+	'Logged',
+	'Helm',
 	'Impact',
 	'Failing',
 	'Log',
@@ -71,6 +75,23 @@ function formatPath(path: Failure['path'], isFull: boolean): string {
 	return (isFull || names.length <= maxPathLength ? names : [names[0], '…', ...names.slice(-2)]).join(' → ');
 }
 
+/** Leaves out what the headline says about the same resource. */
+function formatStatus(scope: Scope, {path, status, details = []}: Failure): string {
+	const {finding, isFull} = scope;
+	if (isFull) {
+		return status;
+	}
+
+	const cause = isSubject(scope, path.at(-1)!) ? finding?.cause : undefined;
+	const added =
+		cause === undefined
+			? []
+			: details.filter(
+					({text, code}, index) => index === 0 || (code !== cause.code && !cause.summary.includes(text)),
+				);
+	return added.map(({text}) => text).join(', ') || shortenError(status);
+}
+
 function listFailingRows(scope: Scope): readonly Row[] {
 	const {failing} = scope.evidence;
 	const isCaller = ({path}: Failure): boolean =>
@@ -86,7 +107,8 @@ function listFailingRows(scope: Scope): readonly Row[] {
 			return 1;
 		}
 
-		if (failure.type === 'errors' && !scope.isFailing) {
+		const isRollingOut = scope.finding?.row === 'operation-in-progress';
+		if ((failure.type === 'errors' || isRollingOut) && !scope.isFailing) {
 			return Infinity;
 		}
 
@@ -98,7 +120,7 @@ function listFailingRows(scope: Scope): readonly Row[] {
 		.map((failure, index): Row => ({
 			section: 'Failing',
 			priority: getPriority(failure, index),
-			text: `${formatPath(failure.path, scope.isFull)}: ${scope.isFull ? failure.status : shortenError(failure.status)}`,
+			text: `${formatPath(failure.path, scope.isFull)}: ${formatStatus(scope, failure)}`,
 		}));
 	const neighbors = failing
 		.filter(({type}) => type === 'neighbor')
@@ -186,6 +208,12 @@ function getEventPriority({evidence: {timeline, now}, finding}: Scope, event: Ti
 		return 3.5;
 	}
 
+	// If nothing is blamed, the last change before the failure is the best lead.
+	const precedesFailure = event.changes.length > 0 && timeline[timeline.indexOf(event) + 1]?.source === 'failure';
+	if (precedesFailure && (finding?.changes ?? []).length === 0) {
+		return 2;
+	}
+
 	const others = timeline.filter(({source}) => source !== 'failure').toReversed();
 	const recency = others.indexOf(event);
 	const isOld = now === null ? recency > 1 : now - (event.time ?? now) > recentMs;
@@ -210,6 +238,12 @@ function formatEventTime({now, timeline}: ReleaseEvidence, time: number | null):
 	return text!.slice(0, 10) === last!.slice(0, 10) ? text!.slice(11, 16) : text!.slice(5, 10);
 }
 
+/** Two images usually share their registry and path. */
+const shortenTransition = ({path, before, after}: Change, transition: string): string =>
+	path.endsWith('.image') && before !== null && after !== null && transition === `${before} → ${after}`
+		? formatImageChange(before, after)
+		: transition;
+
 function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 	const {time, source, title, notes, changes, release} = event;
 	const priority = getEventPriority(scope, event);
@@ -233,7 +267,10 @@ function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 			...(isBlamed && {mark: 'blamed'}),
 			...(parts === undefined || scope.isFull
 				? {text: description}
-				: {text: parts.subject.slice(isRepeated ? prefix.length : 0), emphasis: parts.transition}),
+				: {
+						text: parts.subject.slice(isRepeated ? prefix.length : 0),
+						emphasis: shortenTransition(changes[index]!, parts.transition),
+					}),
 			...(aside.length > 0 && {aside: `(${aside.join('; ')})`}),
 		};
 	});
@@ -282,11 +319,7 @@ function listSettingRows(scope: Scope): readonly Row[] {
 /** Names the record or the user as the source, unless the text already does. */
 function formatEvidence({what, brief, where, revision, kind}: Evidence): string {
 	const hasSource = revision !== null || kind === 'statement';
-	const isNamed = what
-		.toLowerCase()
-		.split(where)
-		.slice(1)
-		.some(rest => !/^\d/u.test(rest));
+	const isNamed = what.toLowerCase().includes(where);
 	return brief ?? (hasSource && !isNamed ? `${where}: ${what}` : what);
 }
 

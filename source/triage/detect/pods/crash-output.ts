@@ -88,11 +88,10 @@ export function summarizeLogError(message: string): string {
 		: `RBAC forbids ServiceAccount/${account} to ${verb} ${resource}`;
 }
 
-const addError = (failure: PodFailure, separator: string, {message}: LogEntry): PodFailure => ({
-	...failure,
-	message: `${failure.message}${separator} ${summarizeLogError(message)}`,
-	quote: message,
-});
+function addError(failure: PodFailure, separator: string, {message}: LogEntry): PodFailure {
+	const quoteClause = `${separator} ${summarizeLogError(message)}`;
+	return {...failure, message: failure.message + quoteClause, quote: message, quoteClause};
+}
 
 /** A running application also logs harmless errors, so only fatal, repeated or well-known ones count. */
 function findOngoingError(log: readonly LogEntry[]): LogEntry | null {

@@ -204,6 +204,7 @@ function reportFailure(
 		startsWithWord: isHook,
 		dependency: failure.dependency,
 		quote: failure.quote,
+		quoteClause: failure.quoteClause,
 		confidence: getConfidence(observation),
 		impact: describeImpact(facts, workload, failing),
 		evidence,

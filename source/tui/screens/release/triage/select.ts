@@ -5,8 +5,9 @@ import {compact} from '../../../../shared/compact.ts';
 import {capitalize, formatCount} from '../../../../shared/format.ts';
 import {formatShortDuration} from '../../../../shared/time.ts';
 import {splitNeeds} from '../../../../triage/prerequisites.ts';
+import {getLead} from '../../../../triage/render/lead.ts';
 import {listRows, type Row} from '../../../../triage/render/rows.ts';
-import {confidenceLabels, describeChecks, getHealthVerdict} from '../../../../triage/render/view.ts';
+import {describeChecks, getHealthVerdict} from '../../../../triage/render/view.ts';
 import type {Finding, Triage} from '../../../../triage/types.ts';
 import {toEvidenceModel, type EvidenceModel, type LabelledRow} from '../../../components/evidence.ts';
 import {uiVocabulary} from '../../../keys/vocabulary.ts';
@@ -185,11 +186,9 @@ function selectHeadline(
 	}
 
 	const index = state.finding ?? 0;
-	const remarks = compact([
-		finding.confidence !== 'certain' && confidenceLabels[finding.confidence],
-		index > 0 && `${index + 1} of ${triage.findings.length}`,
-	]);
-	return {title: finding.title, aside: remarks.length === 0 ? '' : `(${remarks.join(', ')})`};
+	const {headline, doubt} = getLead(triage, finding);
+	const remarks = compact([doubt ?? false, index > 0 && `${index + 1} of ${triage.findings.length}`]);
+	return {title: headline, aside: remarks.length === 0 ? '' : `(${remarks.join(', ')})`};
 }
 
 /** A pane of its own has room for the log lines that are not prominent, but need not repeat the headline. */
@@ -220,6 +219,7 @@ export function selectTriage(state: ReleaseState, context: ScreenContext): Triag
 		...selectHeadline(state, triage, finding, context.now),
 		watch: isWatchingLock(state) ? `${capitalize(state.opened.progress?.what ?? '')}.` : null,
 		evidence: toEvidenceModel([
+			...(finding === null ? [] : getLead(triage, finding).rows),
 			...listLeadingRows(state, triage, finding),
 			...rows.filter(row => !isElsewhere(row)),
 			...(note === undefined ? [] : getTeamNoteLines(note)).map(text => toRow('Team', text, 1.1)),
