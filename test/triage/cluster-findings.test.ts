@@ -189,9 +189,9 @@ describe('missing permissions', () => {
 		expect(unknown).toContainEqual({what: wording('webhook'), verb: null});
 		expect(unknown.map(({what}) => what)).toMatchInlineSnapshot(`
 			[
-			  "drift from the stored manifest: not checked",
-			  "resource readiness and hook Jobs: not checked",
-			  "your permissions: not checked",
+			  "drift from the stored manifest: skipped",
+			  "resource readiness and hook Jobs: skipped",
+			  "your permissions: skipped",
 			  "whether the namespace is being deleted: permission denied",
 			  "whether required admission webhooks are available: read failed",
 			]

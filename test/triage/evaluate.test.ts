@@ -28,10 +28,10 @@ describe('triage', () => {
 	it('lists the checks that did not run', () => {
 		expect(triageRecords(lock).unknown.map(({what}) => what)).toMatchInlineSnapshot(`
 			[
-			  "drift from the stored manifest: not checked",
-			  "resource readiness and hook Jobs: not checked",
-			  "pods that may be running the Helm client: not checked",
-			  "your permissions: not checked",
+			  "drift from the stored manifest: skipped",
+			  "resource readiness and hook Jobs: skipped",
+			  "pods that may be running the Helm client: skipped",
+			  "your permissions: skipped",
 			]
 		`);
 		expect(

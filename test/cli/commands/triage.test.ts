@@ -117,7 +117,7 @@ describe('triage on a terminal', () => {
 		const {triage} = await valueOf(triageRelease(session, query, new AbortController().signal));
 		const context = {output: createOutput(createHost().host, session.redactor, false), notes: new Map()};
 		const earlier = {...triage, findings: [{...triage.findings[0]!, title: 'Another cause.'}]};
-		expect(formatRest(triage, triage, context)).not.toContain(triage.findings[0]!.title);
-		expect(formatRest(earlier, triage, context)).toEqual(wording('correction', triage.findings[0]!.title));
+		expect(formatRest(triage, triage, context)).not.toContain(triage.findings[0]!.cause!.summary);
+		expect(formatRest(earlier, triage, context)).toEqual(wording('correction', triage.findings[0]!.cause!.summary));
 	});
 });
