@@ -94,13 +94,21 @@ const describeRollouts = (rollouts: readonly PlannedRollout[]): readonly string[
 /** What holds data comes first. */
 function listDeletions({objects, steps, consequences = []}: Plan): readonly string[] {
 	const recreated = new Set(objects.filter(({change}) => change === 'recreate').map(({address}) => address));
+	const {record: records = [], object: others = []} = Object.groupBy(
+		steps.flatMap(({patch}) => (patch?.operation === 'delete' ? [patch] : [])),
+		({subject}) => subject,
+	);
+	const countsRecords = records.length > maxOverviewItems;
 	const addresses = new Set([
 		...consequences.filter(({isDeleted}) => isDeleted).map(({resource}) => formatResourceAddress(resource)),
 		...objects.filter(({change}) => change === 'delete').map(({address}) => address),
 		...recreated,
-		...steps.flatMap(({patch}) => (patch?.operation === 'delete' ? [patch.object] : [])),
+		...[...others, ...(countsRecords ? [] : records)].map(({object}) => object),
 	]);
-	return [...addresses].map(address => shortenAddress(address) + (recreated.has(address) ? ' (created again)' : ''));
+	const names = [...addresses].map(
+		address => shortenAddress(address) + (recreated.has(address) ? ' (created again)' : ''),
+	);
+	return countsRecords ? [...names, formatCount(records.length, 'release record')] : names;
 }
 
 /** Lists what to know before confirming a plan, most dangerous first. Warnings are never left out. */

@@ -12,7 +12,7 @@ import type {Plan, PlanStep} from '../plan/types.ts';
 import {toNestedRows, type PlanRow} from './row.ts';
 
 const maxManifestLines = 20;
-const maxListedRecordDeletions = 3;
+const maxListedRecordDeletions = 4;
 
 /** One line per field of a direct write, or a line diff for a manifest. */
 function listPatchLines(
@@ -79,7 +79,7 @@ export function listMainSteps(plan: FormattedPlan): readonly PlanRow[] {
 		steps.length > maxListedRecordDeletions &&
 		steps.every(({patch}) => patch?.operation === 'delete' && patch.subject === 'record')
 	) {
-		const summary = `delete ${steps.length} release records: you can no longer roll back to them`;
+		const summary = `${first.title} … ${steps.at(-1)!.title}: you can no longer roll back to them`;
 		return [
 			{section: 'run', text},
 			{section: 'run', cells: ['-'], text: summary},
