@@ -217,6 +217,8 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 	// What holds for one step must not be read as holding for the plan.
 	const isStep = (section === 'steps' || section === 'run') && details.length > 0;
 	const texts = isStep ? [`This step: ${details.join('; ')}`] : details;
+	// The cursor starts on the first row, whose details would crowd out the summary.
+	const rowDetails = state.cursor === 0 && section === 'changes' ? [] : texts;
 	const {text, style} = describePlanHeadline(getPlanSummary(state)!);
 	return {
 		kind: 'planned',
@@ -226,7 +228,7 @@ function selectPreview(state: FlowState): PlanPreviewModel | NoticeModel {
 		where: isGroupPlan(plan) ? plan.where : null,
 		rows: rows.map(row => toRowModel(row)),
 		cursor: state.cursor,
-		detail: blocker === undefined ? texts : [`${describeBlocker(state, blocker)} (Blocker ${blocker.code})`],
+		detail: blocker === undefined ? rowDetails : [`${describeBlocker(state, blocker)} (Blocker ${blocker.code})`],
 	};
 }
 

@@ -110,7 +110,11 @@ function renderPreview(model: SafeModel<PlanPreviewModel>, layout: Layout): Line
 	const sections = Map.groupBy(rows, ({kind}) => kind);
 	const widths = new Map(sections.entries().map(([kind, members]) => [kind, measureCells(members, columns)]));
 	const blocks = rows.map((row, index) => {
-		const lines = renderRow(row, widths.get(row.kind)!, index === cursor, layout);
+		// A bar would outshine the risk and the changes, so only rows that keys act on have one.
+		const lines = renderRow(row, widths.get(row.kind)!, index === cursor, layout).map(spec => ({
+			...spec,
+			hasBar: row.kind === 'releases' || row.kind === 'blockers',
+		}));
 		const isMemberRow = model.where !== null && row.kind !== 'notes';
 		if (row.kind === (rows[index - 1]?.kind ?? 'risk') || isMemberRow) {
 			return lines;
