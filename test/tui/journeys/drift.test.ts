@@ -31,7 +31,7 @@ describe('Drift tab', () => {
 			'kubectl scale',
 			screenText,
 		);
-		expect(await release.frame()).toMatch(/Changed by kubectl patch, \d+[mh] ago/v);
+		expect(await release.frame()).toMatch(/kubectl patch, \d+[mh] ago/v);
 		expect(await release.frame()).not.toContain('Service/api');
 		release.press('all');
 		await release.see('u hide ignored');

@@ -56,7 +56,7 @@ describe('watching a pending release', () => {
 		driver.press('skip-watch');
 		await driver.gone(lockWatch, 'S stop watching');
 		await driver.see(finding('stale-upgrade-lock'), option('rollback', 1));
-		expect(await driver.frame()).not.toContain('no changes to the release records');
+		expect(driver.holds(evidence('activity'))).toBe(false);
 	});
 
 	it('reports a running upgrade when Helm writes during the watch', async () => {
@@ -124,7 +124,7 @@ describe('release that is not pending', () => {
 		await ui.see(releaseState('working'));
 		ui.press('skip-watch');
 		await ui.see(refusal('skip-watch'));
-		expect(await ui.frame()).not.toContain('Watching for Helm activity');
+		expect(ui.holds(lockWatch)).toBe(false);
 	});
 });
 

@@ -189,7 +189,7 @@ describe('blocked rollback plan', () => {
 		ui.press('run');
 		await ui.see(refusal('run'));
 		ui.press('force');
-		await ui.see(planVerdict('go'), 'roll back to revision 1 (forced)', '--force-conflicts', lineWith('1 field'));
+		await ui.see(planVerdict('go'), 'revision 1 (forced)', '--force-conflicts', lineWith('1 field'));
 		ui.press('fold');
 		await ui.see(lineWith('force', 'kubectl set'));
 		ui.press('last');

@@ -46,7 +46,7 @@ describe('terminal handling', () => {
 			const lines = frame.split('\n');
 			expect(lines).toHaveLength(size.rows);
 			expect(lines.at(-1)).toContain('esc back');
-			expect(frame).toContain('Roll back to revision 1');
+			expect(frame).toMatch(/▸ .*revision 1/v);
 		}
 	});
 

@@ -121,7 +121,7 @@ export const detectUninstallStuck: Detector = facts => {
 		meaning:
 			hooks.length > 0
 				? (
-						`A pre-delete hook did not finish${areAllResourcesIntact(facts) ? ', and all resources still exist' : ''}. ` +
+						'Helm stopped during a pre-delete hook, which may have done its work. ' +
 						(getDeployedRevision(history) === null
 							? 'Helm rejects upgrades because there is no deployed revision.'
 							: '')
