@@ -5,7 +5,6 @@ import {describe, expect, it, vi} from 'vitest';
 import {runCli} from '../cli/host.ts';
 import {emptyList, finishedRun, offline, option, planVerdict, question} from '../support/ui/conditions.ts';
 import {open, type Driver} from '../support/ui/drive.ts';
-import {notice} from '../support/ui/messages.ts';
 import {startFaultProxy} from './harness/fault-proxy.ts';
 import {openClusterSession} from './harness/session.ts';
 import {inTrial, isFullRun, sample} from './harness/start-trial.ts';

@@ -45,6 +45,17 @@ export const getFailurePaths = perFacts(
 	facts => new Map(listSymptoms(facts).map(({workload}) => [workload, findPath(facts, workload)])),
 );
 
+function listPodDetails(pod: EvaluatedPod, readiness: string | null): NonNullable<Failure['details']> {
+	const run = pod.containers.find(({name}) => name === pod.container)?.lastRun;
+	return compact([
+		readiness !== null && {text: readiness},
+		(readiness === null || pod.problem?.code !== 'pod-not-ready') && {text: labelPod(pod), code: pod.problem?.code},
+		pod.restarts > 0 && {text: formatCount(pod.restarts, 'restart')},
+		typeof run?.exitCode === 'number' && {text: `exit code ${run.exitCode}`},
+		typeof run?.durationMs === 'number' && {text: `ran for ${formatShortDuration(run.durationMs / 1000)}`},
+	]);
+}
+
 function describeSymptom({workload, pod, errors}: Symptom): Pick<Failure, 'status' | 'details'> {
 	if (errors !== null) {
 		const what = errors.errors[0]!.request === null ? 'log entries are errors' : 'requests failed';
@@ -64,19 +75,12 @@ function describeSymptom({workload, pod, errors}: Symptom): Pick<Failure, 'statu
 		};
 	}
 
-	const run = pod.containers.find(({name}) => name === pod.container)?.lastRun;
 	// During a rollout, the old pods can make up the desired number.
 	const isSurplus = count !== null && ready! >= desired && !pod.ready;
 	const active = workload.pods?.filter(item => isPodActive(item)) ?? [];
 	const unready = active.filter(item => !isPodReady(item)).length;
 	const readiness = isSurplus && unready > 0 ? `${unready} of ${active.length} pods not ready` : count;
-	const details = compact([
-		readiness !== null && {text: readiness},
-		(readiness === null || pod.problem?.code !== 'pod-not-ready') && {text: labelPod(pod), code: pod.problem?.code},
-		pod.restarts > 0 && {text: formatCount(pod.restarts, 'restart')},
-		typeof run?.exitCode === 'number' && {text: `exit code ${run.exitCode}`},
-		typeof run?.durationMs === 'number' && {text: `ran for ${formatShortDuration(run.durationMs / 1000)}`},
-	]);
+	const details = listPodDetails(pod, readiness);
 	return {status: details.map(({text}) => text).join(', '), details};
 }
 
