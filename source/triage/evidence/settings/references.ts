@@ -2,7 +2,7 @@
 import {listBindings} from '../../../graph/permissions.ts';
 import type {Edge} from '../../../graph/types.ts';
 import type {Hook} from '../../../helm/types.ts';
-import {getNamespace, listAt, timeAt} from '../../../kubernetes/fields.ts';
+import {getNamespace, listAt, timeAt, getName} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
 import {formatCount, joinWithAnd} from '../../../shared/format.ts';
@@ -58,8 +58,10 @@ export function describePermissions(facts: Facts, {workload, messages}: Symptom)
 	return [{topic: 'permissions', resource: toReference(workload), summary, isMismatch: false}];
 }
 
+const tokenLifetimeMs = 60 * 60_000;
+
 /** A token is bound to the UID of its ServiceAccount, and the kubelet renews it only about once an hour. */
-export function describeRecreatedAccount(facts: Facts, {workload, messages}: Symptom): readonly Setting[] {
+export function describeRecreatedAccount(facts: Facts, {workload, messages, pod, errors}: Symptom): readonly Setting[] {
 	const [edge] = getWideGraph(facts).edgesFrom(workload.live, 'service-account');
 	if (edge === undefined || !messages.some(text => /unauthorized|\b401\b|provide credentials/iu.test(text))) {
 		return [];
@@ -69,7 +71,10 @@ export function describeRecreatedAccount(facts: Facts, {workload, messages}: Sym
 		({kind, name}) => kind === edge.to.kind && name === edge.to.name,
 	);
 	const created = hook?.created ?? timeAt(edge.targets[0], 'metadata.creationTimestamp') ?? 0;
-	const isStale = workload.pods?.some(pod => (timeAt(pod, 'metadata.creationTimestamp') ?? Infinity) < created);
+	const failing = pod?.live ?? workload.pods?.find(item => getName(item) === errors?.log.source.pod);
+	const isStale =
+		(timeAt(failing, 'metadata.creationTimestamp') ?? Infinity) < created &&
+		(facts.now ?? created) - created < tokenLifetimeMs;
 	const origin = hook === undefined ? '' : `, a ${hook.events.join(', ')} hook,`;
 	const summary = `${formatResource(edge.to)}${origin} was recreated after the pod, which made its token invalid`;
 	return isStale
