@@ -158,7 +158,13 @@ export function formatUnplanned(triage: Triage, context: SummaryContext): SafeTe
 /** What a diagnosis asserts. A render may add the value behind a change, which does not make it another change. */
 function identifyClaim({state, findings: [finding]}: Triage): string {
 	const blamed = finding?.changes?.map(({revision, resource, path}) => [revision, resource, path]);
-	return JSON.stringify([state.name, finding?.title, finding?.confidence, blamed]);
+	return JSON.stringify([
+		state.name,
+		finding?.row,
+		finding?.cause?.summary ?? finding?.title,
+		finding?.confidence,
+		blamed,
+	]);
 }
 
 /** Continues `formatUnplanned` with the options, or with a whole new summary if the diagnosis has changed. */

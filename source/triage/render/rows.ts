@@ -310,7 +310,7 @@ function listSettingRows(scope: Scope): readonly Row[] {
 		...(names.length === 0 ? [] : [{section: 'Beside', priority: hasOwnProblem(scope) ? 7 : 0, text} as const]),
 		...controller.map(({summary}, index): Row => ({
 			section: 'Beside',
-			priority: hasOwnProblem(scope) || index > 2 ? Infinity : 1 + 3 * index,
+			priority: hasOwnProblem(scope) || index > 2 ? Infinity : (scope.finding ? 7 : 2.5) + 3 * index,
 			text: summary,
 		})),
 	];

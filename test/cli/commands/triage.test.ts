@@ -116,8 +116,10 @@ describe('triage on a terminal', () => {
 		const query = {namespace: 'payments', name: 'fraud', live: true};
 		const {triage} = await valueOf(triageRelease(session, query, new AbortController().signal));
 		const context = {output: createOutput(createHost().host, session.redactor, false), notes: new Map()};
-		const earlier = {...triage, findings: [{...triage.findings[0]!, title: 'Another cause.'}]};
-		expect(formatRest(triage, triage, context)).not.toContain(triage.findings[0]!.cause!.summary);
+		const finding = triage.findings[0]!;
+		const reworded = {...triage, findings: [{...finding, title: 'The same cause, without its value.'}]};
+		const earlier = {...triage, findings: [{...finding, cause: {...finding.cause!, summary: 'Another cause'}}]};
+		expect(formatRest(reworded, triage, context)).not.toContain(triage.findings[0]!.cause!.summary);
 		expect(formatRest(earlier, triage, context)).toEqual(wording('correction', triage.findings[0]!.cause!.summary));
 	});
 });
