@@ -71,7 +71,7 @@ export const predatesNextRevision = (pod: ApiObject, {history, to}: ApplyFacts):
 	);
 };
 
-/** A hook may run after a restart would, so these pods are left to the user. */
+/** Plans no restart for configuration that a hook writes, because the pods could restart before the hook has run. */
 export function planHookConfig(facts: ApplyFacts, workload: Mapping, pods: readonly Mapping[]): Partial<PodChanges> {
 	const sources = findChangedHookConfig(facts, workload);
 	return sources.length > 0 && pods.some(pod => !predatesNextRevision(pod, facts))

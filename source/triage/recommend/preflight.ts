@@ -54,7 +54,7 @@ export type Objection = {
 function describeBlockers(blockers: readonly PreflightBlocker[]): {readonly need: string; readonly blocker: string} {
 	const [{code, object, message}, ...others] = blockers as [PreflightBlocker, ...PreflightBlocker[]];
 	const flags = [...new Set(blockers.map(item => `--acknowledge=${item.code}`))].join(' ');
-	const subject = object === null || message.includes(object.split('/').at(-1)!) ? '' : `${object}: `;
+	const subject = object === null ? '' : `${object}: `;
 	const more = others.length === 0 ? '' : ` The plan lists ${others.length} more.`;
 	return {
 		need: blockers.every(({canAcknowledge}) => canAcknowledge) ? `a fix, or ${flags}` : `a fix for ${code}`,

@@ -10,18 +10,8 @@ import type {Change, Facts, Setting} from '../types.ts';
 /** `text` continues the summary of a cause, and starts with its own punctuation. */
 export type Explanation = {readonly text: string; readonly setting?: Setting['topic']};
 
-/** The timeline has the values of a longer change. */
-const maxChangeLength = 60;
-
-/** Example: `cacheHost (cache → cahce)`. */
-function describeField({parts, description}: Change): string {
-	if (parts === undefined) {
-		return description;
-	}
-
-	const {subject, transition} = parts;
-	return subject.length + transition.length > maxChangeLength ? subject : `${subject} (${transition})`;
-}
+/** The timeline has the values. */
+const describeField = ({parts, description}: Change): string => parts?.subject ?? description;
 
 /** Example: `revision 7 removed Service/cache`. */
 function describeChange(change: Change): string {

@@ -198,7 +198,11 @@ function listLogRows(scope: Scope): readonly Row[] {
 /** An older change is only listed if nothing has happened since. */
 const recentMs = 24 * 60 * 60_000;
 
-function getEventPriority({evidence: {timeline, now}, finding}: Scope, event: TimelineEvent): number {
+const isLatestRevision = ({timeline}: ReleaseEvidence, event: TimelineEvent): boolean =>
+	event === timeline.findLast(({source, release}) => source === 'revision' && release === null);
+
+function getEventPriority({evidence, finding}: Scope, event: TimelineEvent): number {
+	const {timeline, now} = evidence;
 	const isDrift = finding?.row === 'drift' && finding.cause === undefined && event.source === 'edit';
 	if (isDrift || event.changes.some(({isBlamed}) => isBlamed)) {
 		return 1;
@@ -217,8 +221,7 @@ function getEventPriority({evidence: {timeline, now}, finding}: Scope, event: Ti
 	const others = timeline.filter(({source}) => source !== 'failure').toReversed();
 	const recency = others.indexOf(event);
 	const isOld = now === null ? recency > 1 : now - (event.time ?? now) > recentMs;
-	const isLatestRevision = event === others.find(({source, release}) => source === 'revision' && release === null);
-	if ((isOld && !isLatestRevision) || (event.changes.length === 0 && event.release !== null)) {
+	if ((isOld && !isLatestRevision(evidence, event)) || (event.changes.length === 0 && event.release !== null)) {
 		return recency < 2 && finding !== undefined ? 10 : Infinity;
 	}
 
@@ -275,8 +278,11 @@ function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 		};
 	});
 	const age = formatEventTime(scope.evidence, time);
-	const heading = notes.length === 0 ? title : `${title} (${notes.join(', ')})`;
-	const [first, ...rest] = rows;
+	// These findings already give the outcome or the changed values of the latest revision.
+	const rule = !scope.isFull && isLatestRevision(scope.evidence, event) ? scope.finding?.row : undefined;
+	const heading = notes.length === 0 || rule === 'hook-failed' ? title : `${title} (${notes.join(', ')})`;
+	const listsValues = rule === 'values-lost' && scope.finding?.cause === undefined && !scope.isFailing;
+	const [first, ...rest] = listsValues ? [] : rows;
 	return first === undefined
 		? [{...common, priority, age, text: heading, ...(source === 'failure' && {mark: 'failure'})}]
 		: [{...first, age, text: `${heading}: ${first.text}`}, ...rest];

@@ -176,7 +176,7 @@ const describeNextUpgrade = ({drift}: Facts, foreignOwned: readonly OwnedObject[
 const describeForeignOwnerImpact = (confidence: Confidence, ownerLabel: string, nextUpgrade: string): string =>
 	confidence === 'cannot-tell'
 		? `It is unknown whether ${ownerLabel} still uses the resource. Assume that it does until you have checked its latest revision.`
-		: `Uninstalling this release can delete the resource. ${nextUpgrade}`;
+		: `With Helm before 4.3, an uninstall can delete the resource. ${nextUpgrade}`;
 
 export const detectStolenResources: Detector = facts => {
 	const last = getLastRevision(facts.history);

@@ -206,7 +206,7 @@ function detectStaleConfig(facts: Facts, config: ReleaseResource, staleUses: rea
 					summary:
 						'The mounted files are updated, but the application needs a restart unless it reloads them.',
 				},
-		evidence: [observe(config, `${formatNames(uses.flatMap(({keys}) => keys))} changed`)],
+		evidence: [observe(config, `the pods started with the old ${formatNames(uses.flatMap(({keys}) => keys))}`)],
 		fixes: [
 			buildReloadFix(facts, uses),
 			buildChartFix(
