@@ -10,8 +10,19 @@ import type {Change, Facts, Setting} from '../types.ts';
 /** `text` continues the summary of a cause, and starts with its own punctuation. */
 export type Explanation = {readonly text: string; readonly setting?: Setting['topic']};
 
-/** The timeline has the values. */
-const describeField = ({parts, description}: Change): string => parts?.subject ?? description;
+const maxLineLength = 60;
+
+/** The timeline has the values, but the name of a file says little without the line that changed. */
+function describeField({parts, description, resource, before}: Change): string {
+	if (parts === undefined) {
+		return description;
+	}
+
+	const isFile = resource.kind === 'ConfigMap' && before?.includes('\n') === true;
+	return isFile && parts.transition.length <= maxLineLength
+		? `${parts.subject} (${parts.transition})`
+		: parts.subject;
+}
 
 /** Example: `revision 7 removed Service/cache`. */
 function describeChange(change: Change): string {

@@ -1,5 +1,6 @@
 /** Addresses that cannot work, whatever the application says about them. */
 import {listDependencies} from '../../../graph/queries.ts';
+import {mentionsError} from '../../../health/logs/wording.ts';
 import {getPodTemplate, textAt, objectAt, getName} from '../../../kubernetes/fields.ts';
 import {getSpec, getStringList} from '../../../kubernetes/object-fields.ts';
 import {getLiveObjectName} from '../../../kubernetes/resource-name.ts';
@@ -32,7 +33,7 @@ export function traceToDnsPolicy(facts: Facts, cause: Cause, search: ChangeSearc
 					.edgesFrom(workload.live, 'address')
 					.find(({state}) => state === 'resolved')
 			: undefined;
-	const isOtherError = cause.code === 'oom-killed' || (cause.quote !== undefined && !cannotReach(cause));
+	const isOtherError = cause.code === 'oom-killed' || (mentionsError(cause.quote ?? '') && !cannotReach(cause));
 	if (
 		edge === undefined ||
 		isOtherError ||
