@@ -122,7 +122,7 @@ it('names the change that an error points at in the headline', async () => {
 		live: crash(withEnv({MODE: 'turbo'}, {tag: '2'})),
 		logs: {'web-0': repeat("FATAL unknown mode 'turbo'", 9981, 9981)},
 	});
-	expect(findings[0]?.title).toEqual(wording('revision 2', 'safe'));
+	expect(findings[0]?.title).toEqual(wording('revision 2', 'env[name=MODE]'));
 });
 
 describe('a failed controller', () => {
