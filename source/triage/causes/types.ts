@@ -85,8 +85,8 @@ export type Cause = {
 	readonly blame?: Blame;
 	/** The log message that the summary quotes, which is shortened if it is long. */
 	readonly quote?: string | undefined;
-	/** The clause that quotes it. */
-	readonly quoteClause?: string | undefined;
+	/** The summary without the quote, for a headline that would be too long. */
+	readonly unquoted?: string | undefined;
 	/** The topic of the setting that the summary already states. */
 	readonly setting?: Setting['topic'];
 	/** The next upgrade will be rejected, although the impact on what runs is only a risk. */
@@ -185,8 +185,8 @@ export type PodFailure = {
 	readonly detail?: string;
 	/** The log message that `message` quotes, which is shortened if it is long. */
 	readonly quote?: string | undefined;
-	/** The clause that quotes it. */
-	readonly quoteClause?: string | undefined;
+	/** The summary without the quote, for a headline that would be too long. */
+	readonly unquoted?: string | undefined;
 	/** Identifies the failure across workloads, if their messages can differ. */
 	readonly groupKey?: string;
 	readonly fix?: SettingFix | undefined;

@@ -51,10 +51,10 @@ export function renderTitle(
 		return {title};
 	}
 
-	const {confidence, quote, quoteClause} = diagnosis.root;
+	const {confidence, quote, unquoted, code} = diagnosis.root;
 	const split = {headline: cause, confidence, operation: operation?.text ?? null, logged: null};
-	const endsWithQuote = quote !== undefined && quoteClause !== undefined && summary.endsWith(quoteClause);
-	if (cause.length <= maxHeadlineLength || explanation === null || !endsWithQuote) {
+	const canMoveQuote = quote !== undefined && unquoted !== undefined && diagnosis.duplicateCount === 0;
+	if (cause.length <= maxHeadlineLength || explanation === null || !canMoveQuote) {
 		return {title, split};
 	}
 
@@ -62,11 +62,12 @@ export function renderTitle(
 	const [change] = diagnosis.changes;
 	if (
 		explanation.setting === undefined &&
+		code !== 'dependency-changed' &&
 		(change?.confidence === 'cannot-tell' || change?.path.endsWith('.image'))
 	) {
 		return {title, split: {...split, headline: `${summary}.`}};
 	}
 
-	const headline = `${summary.slice(0, -quoteClause.length)}${explanation.text}.`;
+	const headline = `${unquoted}${explanation.text}.`;
 	return {title, split: {...split, headline, logged: summarizeLogError(quote)}};
 }

@@ -148,7 +148,7 @@ export const endings: Readonly<Partial<Record<string, Ending>>> = {
 	'owned-by-a-release': withFlags(/ConfigMap shared belongs to release \S+other/v, objectsFlag()),
 
 	// The cluster's administrator
-	'webhook-down': removeAdmission(/needs ready pods behind the webhook/v, 'validatingwebhookconfiguration'),
+	'webhook-down': removeAdmission(/needs a webhook that responds/v, 'validatingwebhookconfiguration'),
 	'webhook-denied': removeAdmission(/no change without a ticket/v, 'validatingwebhookconfiguration'),
 	'policy-denied': removeAdmission(/green is not for this namespace/v, 'validatingadmissionpolicybinding'),
 	quota: after(/needs a higher ResourceQuota/v, async ({trial}) => trial.kubectl(['delete', 'resourcequota/small'])),

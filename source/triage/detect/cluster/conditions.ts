@@ -21,7 +21,7 @@ const clusterRejectionPatterns: ReadonlyArray<readonly [RegExp, string, string, 
 	[
 		/failed calling webhook|failed to call webhook|no endpoints available/iu,
 		'an admission webhook did not respond',
-		'ready pods behind the webhook',
+		'a webhook that responds, or the removal of its configuration',
 		'webhook-unavailable',
 	],
 	[

@@ -36,11 +36,13 @@ export function traceToChange(facts: Facts, client: Cause, search: ChangeSearch)
 	const subject = release === null ? formatResource(resource) : `Release ${formatReleaseAddress(release)}`;
 	const target = blame.survivesRollback === null ? (blame.baselines[0]?.revision.revision ?? null) : null;
 	const isGuess = blame.changes.every(({confidence}) => confidence === 'cannot-tell');
+	const change = `${subject}, which it ${isDirect ? 'calls' : 'depends on'}, changed ${formatLead(facts, client, leadMs, blame.changes[0]?.age ?? null)}`;
 	return explainFailure(client, {
 		code: 'dependency-changed',
 		rule: 'dependency-failed',
-		summary: `${client.summary}. ${subject}, which it ${isDirect ? 'calls' : 'depends on'}, changed ${formatLead(facts, client, leadMs, blame.changes[0]?.age ?? null)}`,
+		summary: `${client.summary}. ${change}`,
 		quote: client.quote,
+		unquoted: client.unquoted && `${client.unquoted}. ${change}`,
 		blame: release === null ? blame : {...blame, edits: [], baselines: [], values: []},
 		fixes: release === null || target === null ? [] : [{...offerUpstreamRollback(facts, release, target), isGuess}],
 		avoid: [],

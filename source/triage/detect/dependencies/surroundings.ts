@@ -44,6 +44,7 @@ export function traceToAdmission(facts: Facts, cause: Cause): Cause | null {
 	return {
 		...cause,
 		summary: `${cause.summary}, but its template says ${formatValue(limit.before)}${mutators === null ? '' : `. ${mutators}`}`,
+		unquoted: undefined,
 		setting: 'pod-differs',
 		changes: [],
 		fixes: [],

@@ -89,8 +89,8 @@ export function summarizeLogError(message: string): string {
 }
 
 function addError(failure: PodFailure, separator: string, {message}: LogEntry): PodFailure {
-	const quoteClause = `${separator} ${summarizeLogError(message)}`;
-	return {...failure, message: failure.message + quoteClause, quote: message, quoteClause};
+	const unquoted = failure.message;
+	return {...failure, message: `${unquoted}${separator} ${summarizeLogError(message)}`, quote: message, unquoted};
 }
 
 /** A running application also logs harmless errors, so only fatal, repeated or well-known ones count. */

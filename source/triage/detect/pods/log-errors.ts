@@ -150,6 +150,7 @@ function reportSample(facts: Facts, workload: Workload, sample: Sample, isDepend
 		resource: workload,
 		summary: `${formatResource(workload)} ${symptom}${detail}`,
 		quote: cause?.message,
+		unquoted: `${formatResource(workload)} ${symptom}`,
 		confidence: 'likely',
 		impact,
 		evidence: [

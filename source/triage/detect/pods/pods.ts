@@ -195,16 +195,17 @@ function reportFailure(
 			? joinEntries([...entries, ...preceding])
 			: facts.redactor.text(problem?.detail ?? failure.detail ?? '');
 	const error = {text, pod: name, container, isApplication};
+	const subject = `${isHook ? 'Hook ' : ''}${formatResource(workload)}`;
 	return createCause({
 		code,
 		rule: isHook ? 'hook-failed' : 'not-ready',
 		resource: workload,
 		reason,
-		summary: `${isHook ? 'Hook ' : ''}${formatResource(workload)} ${message}`,
+		summary: `${subject} ${message}`,
 		startsWithWord: isHook,
 		dependency: failure.dependency,
 		quote: failure.quote,
-		quoteClause: failure.quoteClause,
+		unquoted: failure.unquoted && `${subject} ${failure.unquoted}`,
 		confidence: getConfidence(observation),
 		impact: describeImpact(facts, workload, failing),
 		evidence,
