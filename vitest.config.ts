@@ -1,4 +1,5 @@
 import {defineConfig} from 'vitest/config';
+import {BaseSequencer, type TestSpecification} from 'vitest/node';
 
 /** Tests that run the built program, and share one build. */
 const bundleTests = ['test/docs.test.ts', 'test/cli/{bundle,mcp,commands/watch}.test.ts'];
@@ -18,6 +19,17 @@ const slowTests = [
 	'test/tui/{journeys/*,frames,secrets,runtime/worker-thread,screens/rollout-progress}.test.ts',
 ];
 
+/** Vitest starts large files first. The longest test is a small file, which would end the run alone on one core. */
+class LongestFirstSequencer extends BaseSequencer {
+	override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+		const isLongest = ({moduleId}: TestSpecification): boolean =>
+			moduleId.endsWith('properties/recordings.test.ts');
+		// eslint-disable-next-line unicorn/no-array-sort -- this is the method of the sequencer
+		const sorted = await super.sort(files);
+		return sorted.toSorted((a, b) => Number(isLongest(b)) - Number(isLongest(a)));
+	}
+}
+
 export default defineConfig({
 	test: {
 		projects: [
@@ -34,6 +46,7 @@ export default defineConfig({
 		],
 		// Tests assert on text and glyphs. The few that test color enable it themselves.
 		env: {FORCE_COLOR: '0', NODE_ENV: 'test'},
+		sequence: {sequencer: LongestFirstSequencer},
 		pool: 'forks',
 		// No test mocks a module, so test files can share loaded modules.
 		isolate: false,
