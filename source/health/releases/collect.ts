@@ -17,7 +17,7 @@ import type {CollectionQuery, CollectionSnapshot} from '../../kubernetes/watch.t
 import {createChangeFeed, getWorstStatus, runReflector, type WatchStatus} from '../../session/reflector.ts';
 import type {Session} from '../../session/types.ts';
 import {compareText} from '../../shared/format.ts';
-import {getStringMapField, isApiObject, type ApiObject, type Mapping} from '../../shared/json.ts';
+import {getStringMapField, isApiObject, type ApiObject, type JsonValue, type Mapping} from '../../shared/json.ts';
 import type {AsyncTask} from '../../shared/progress.ts';
 import {fail, ok, type AppError, type Result} from '../../shared/result.ts';
 import {scaleUpEventSelector} from '../events.ts';
@@ -36,7 +36,14 @@ import {
 	type WorkloadSummary,
 } from './summaries.ts';
 
-type Source<T> = {readonly query: CollectionQuery; readonly parse: (object: ApiObject) => T | null};
+type Source<T> = {
+	readonly query: CollectionQuery;
+	readonly parse: (object: ApiObject) => T | null;
+	/** A narrower label selector, for a snapshot that does not have the whole list. */
+	readonly snapshotSelector?: string;
+};
+
+const helmSelector = 'app.kubernetes.io/managed-by=Helm';
 
 const getWorkloadSources = (
 	{backend, clock}: Session,
@@ -47,9 +54,10 @@ const getWorkloadSources = (
 			served: {apiVersion, kind, plural: `${kind.toLowerCase()}s`, namespaced: true},
 			namespace,
 			// Argo CD tracks resources by an annotation, which no selector can match.
-			labelSelector: kind === 'Job' ? 'app.kubernetes.io/managed-by=Helm' : '',
+			labelSelector: kind === 'Job' ? helmSelector : '',
 			...(isCustomResource({apiVersion}) && {isOptional: true}),
 		},
+		snapshotSelector: helmSelector,
 		// In saved files, every change counts as recent.
 		parse: object => summarizeWorkload(object, kind, backend === 'folder' ? 0 : clock.now()),
 	}));
@@ -110,8 +118,8 @@ const getEventSources = (lists: HealthFacts['workloads']): ReadonlyArray<Source<
 };
 
 const listSource = async <T>(
-	{watcher, cluster}: Session,
-	{query, parse}: Source<T>,
+	{watcher, cluster, location}: Session,
+	{query, parse, snapshotSelector}: Source<T>,
 	signal: AbortSignal,
 ): Promise<Result<CollectionSnapshot<T>>> => {
 	if (watcher !== undefined) {
@@ -127,11 +135,13 @@ const listSource = async <T>(
 		namespace,
 		fieldSelector = null,
 	} = query;
-	const labelSelector = query.labelSelector === '' ? null : query.labelSelector;
-	const listed = await cluster.list(
-		buildListQuery(apiVersion, kind, namespace, {labelSelector, fieldSelector}),
-		signal,
-	);
+	const list = async (labelSelector: string | null): Promise<Result<readonly JsonValue[]>> =>
+		cluster.list(buildListQuery(apiVersion, kind, namespace, {labelSelector, fieldSelector}), signal);
+	let listed = await list(query.labelSelector === '' ? null : query.labelSelector);
+	if (!listed.ok && location.snapshotTime !== undefined && snapshotSelector !== undefined) {
+		listed = await list(snapshotSelector);
+	}
+
 	return listed.ok
 		? ok({
 				items: listed.value.map(item => (isApiObject(item) ? parse(item) : null)).filter(item => item !== null),
