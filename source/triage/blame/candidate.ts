@@ -59,8 +59,8 @@ export function chooseCandidate(facts: Facts, cause: Cause, candidates: readonly
 	};
 
 	const getTime = ({time}: Candidate): number => time ?? Number.MAX_SAFE_INTEGER;
-	return (
-		candidates.toSorted((a, b) => chainComparisons(getWeight(b) - getWeight(a), getTime(b) - getTime(a)))[0]
-			?.blame ?? noBlame
-	);
+	const compare = (a: Candidate, b: Candidate): number =>
+		chainComparisons(getWeight(b) - getWeight(a), getTime(b) - getTime(a));
+	const ranked = candidates.toSorted(compare);
+	return (ranked.find(({blame}) => blame.isRoutine !== true) ?? ranked[0])?.blame ?? noBlame;
 }

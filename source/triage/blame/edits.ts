@@ -32,8 +32,10 @@ export function blameEdits(facts: Facts, cause: Cause, suspects: readonly Scoped
 				}));
 			}),
 		);
-	const ranked = rankChanges(fields, {...error, text: `${error.text}\n${cause.reason ?? ''}`}).filter(
-		({score}) => score > 0,
+	const all = rankChanges(fields, {...error, text: `${error.text}\n${cause.reason ?? ''}`});
+	const isRoutine = all.every(({score}) => score <= 0);
+	const ranked = all.filter(({score, origin}) =>
+		isRoutine ? findLead(facts, cause, origin.entry.time) !== null : score > 0,
 	);
 	const [best] = ranked;
 	if (best === undefined) {
@@ -51,7 +53,11 @@ export function blameEdits(facts: Facts, cause: Cause, suspects: readonly Scoped
 		return describeEditedField(entry, weight > 0 ? field : {...field, ...describeByTime(entry)});
 	});
 	const edits = [...new Set(ranked.map(({origin}) => origin.edit))];
-	return {blame: {...noBlame, changes, edits, isByElimination: weight <= 0}, weight, time: best.origin.entry.time};
+	return {
+		blame: {...noBlame, changes, edits, isByElimination: weight <= 0, isRoutine},
+		weight,
+		time: best.origin.entry.time,
+	};
 }
 
 /** Helm merges a variable or volume with the live one of that name, so a field that was added by hand can make it invalid. */
