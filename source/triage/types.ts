@@ -247,7 +247,7 @@ export type Facts = GitOpsSubjectFacts &
 
 /** A problem as it is reported. `recommended` is null if no action is needed or the evidence is inconclusive. */
 /** A shorter headline, and the clauses of the title that become rows below it. */
-export type SplitTitle = {
+type SplitTitle = {
 	readonly headline: string;
 	/** Of the headline alone. */
 	readonly confidence: Confidence;

@@ -165,7 +165,9 @@ describe('health of recorded resources', () => {
 
 	it('reports only warning events and merges duplicates', () => {
 		const {events} = evaluate('StatefulSet/stateful-refused');
-		expect(events).toMatchObject([{object: 'StatefulSet.apps/small/stateful-refused', reason: 'FailedCreate'}]);
+		expect(events).toMatchObject([
+			{object: {kind: 'StatefulSet', namespace: 'small', name: 'stateful-refused'}, reason: 'FailedCreate'},
+		]);
 		expect(events[0]?.count).toBeGreaterThan(1);
 		expect(evaluate('Deployment/too-big').events).toMatchObject([{reason: 'FailedScheduling'}]);
 		expect(evaluate('Deployment/ready').events).toEqual([]);

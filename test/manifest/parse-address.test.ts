@@ -1,5 +1,5 @@
 import {expect, it} from 'vitest';
-import {formatResourceAddress, isAddressOf, parseResourceAddress} from '../../source/manifest/address.ts';
+import {formatGroupKind, formatResourceAddress, parseResourceAddress} from '../../source/manifest/address.ts';
 
 it.each([
 	{apiVersion: 'v1', group: '', kind: 'Secret', namespace: 'shop', name: 'sh.helm.release.v1.web.v1'},
@@ -10,6 +10,6 @@ it.each([
 });
 
 it('does not take a custom resource for the core kind of the same name', () => {
-	expect(isAddressOf('ConfigMap', 'ConfigMap/shop/web')).toBe(true);
-	expect(isAddressOf('ConfigMap', 'ConfigMap.example.test/shop/web')).toBe(false);
+	expect(formatGroupKind(parseResourceAddress('ConfigMap/shop/web'))).toBe('ConfigMap');
+	expect(formatGroupKind(parseResourceAddress('ConfigMap.example.test/shop/web'))).toBe('ConfigMap.example.test');
 });

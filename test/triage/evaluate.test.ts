@@ -63,22 +63,22 @@ describe('triage', () => {
 
 	it('summarizes the readiness and drift of live resources', () => {
 		expect(triageRecords([{revision: 1}]).live).toBeNull();
-		const {findings, live} = triageRecords([{revision: 1}], buildLive({1: ['equal', 'equal']}));
+		const {findings, live, release} = triageRecords([{revision: 1}], buildLive({1: ['equal', 'equal']}));
 		expect({findings, live}).toEqual({
 			findings: [],
 			live: {objects: 2, ready: 2, unread: 0, differs: 0, folded: 0, added: 0},
 		});
-		expect(formatLiveSummary({live})).toMatchInlineSnapshot(`"2 of 2 resources ready, no drift"`);
+		expect(formatLiveSummary({release, live})).toMatchInlineSnapshot(`"2 of 2 resources ready, no drift"`);
 		expect(
-			formatLiveSummary({live: {objects: 1, ready: 1, unread: 0, differs: 0, folded: 3, added: 0}}),
+			formatLiveSummary({release, live: {objects: 1, ready: 1, unread: 0, differs: 0, folded: 3, added: 0}}),
 		).toMatchInlineSnapshot(`"1 of 1 resource ready, no drift (3 defaults ignored)"`);
 		expect(
-			formatLiveSummary({live: {objects: 9, ready: 8, unread: 0, differs: 1, folded: 0, added: 0}}),
+			formatLiveSummary({release, live: {objects: 9, ready: 8, unread: 0, differs: 1, folded: 0, added: 0}}),
 		).toMatchInlineSnapshot(`"8 of 9 resources ready, 1 drifted"`);
 		expect(
-			formatLiveSummary({live: {objects: 9, ready: 9, unread: 0, differs: 0, folded: 0, added: 1}}),
+			formatLiveSummary({release, live: {objects: 9, ready: 9, unread: 0, differs: 0, folded: 0, added: 1}}),
 		).toMatchInlineSnapshot(`"9 of 9 resources ready, no drift, 1 added outside Helm"`);
-		expect(formatLiveSummary({live: null})).toBeNull();
+		expect(formatLiveSummary({release, live: null})).toBeNull();
 	});
 
 	it('lists unreadable resources with the required permission', () => {

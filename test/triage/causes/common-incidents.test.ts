@@ -34,17 +34,20 @@ describe('headlines', () => {
 		[
 			'config.file',
 			`template: web/templates/a.yaml:6:16: executing "a" at <.Values.config.file.enabled>: can't evaluate field enabled in type interface {}`,
+			'upgrade',
 		],
 		[
 			'staging/web',
 			'ClusterRole "web" in namespace "" exists and cannot be imported into the current release: ' +
 				'invalid ownership metadata; annotation validation error: ' +
 				'key "meta.helm.sh/release-namespace" must equal "shop": current value is "staging"',
+			// The other release was not read, so it may be gone.
+			null,
 		],
-	])('name %s', async (expected, error) => {
+	])('name %s', async (expected, error, recommended) => {
 		const {findings} = await diagnose({live: run(web), revisions: failWith(error)});
 		expect(findings[0]?.title).toEqual(wording(expected));
-		expect(findings[0]?.recommended).toBe('upgrade');
+		expect(findings[0]?.recommended).toBe(recommended);
 	});
 
 	it('name a crashing server before its client', async () => {
