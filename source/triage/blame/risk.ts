@@ -23,7 +23,7 @@ const risks: ReadonlyArray<readonly [pattern: RegExp, score: number, reason: str
 	],
 	[/^\w+ \S*(?:\.volume|subPath)/u, risk.files, 'it changes the files that a container sees'],
 	[
-		/^(?:Service|Ingress|\w+Route|Gateway|NetworkPolicy|\w+WebhookConfiguration) (?!metadata)/u,
+		/^(?:Service|Ingress|\w+Route|Gateway|NetworkPolicy|\w+WebhookConfiguration) (?!metadata)|^\w+ \S*\.ports\[/u,
 		risk.traffic,
 		'it changes where traffic goes',
 	],

@@ -42,9 +42,12 @@ function explainByChange(facts: Facts, {root, changes}: Diagnosis): Explanation 
 
 	const isAlone = changes.every(({description}) => description === first.description);
 	const rest = isAlone ? '' : ', among other changes';
+	// The fields of one manual edit were changed for one purpose, unlike those of a revision.
+	const isSingledOut = isAlone || first.revision === null;
 	// This summary ends by saying what changed, and when.
 	if (root.code === 'dependency-changed') {
-		return {text: `: ${describeField(first)}${rest}`};
+		const isKnown = isSingledOut || first.confidence !== 'cannot-tell';
+		return {text: isKnown ? `, in ${describeField(first)}${rest}` : ''};
 	}
 
 	const clause = describeChange(first) + rest;
@@ -52,8 +55,6 @@ function explainByChange(facts: Facts, {root, changes}: Diagnosis): Explanation 
 		return {text: `. ${first.manager === null ? capitalize(clause) : clause}`};
 	}
 
-	// The fields of one manual edit were changed for one purpose, unlike those of a revision.
-	const isSingledOut = isAlone || first.revision === null;
 	const isClose = findLead(facts, root, parseTimestamp(first.time)) !== null;
 	return isSingledOut && isClose ? {text: `. Just before that, ${clause}`} : null;
 }

@@ -1,5 +1,6 @@
 /** Traces the failure of a client to the server that it uses. */
 import {hasPort, isHeadless} from '../../../graph/ports.ts';
+import type {LogEntry} from '../../../health/logs/entries.ts';
 import {isError} from '../../../health/logs/errors.ts';
 import {getContainerStartTime, getName, isPodReady, listAt, textAt, timeAt} from '../../../kubernetes/fields.ts';
 import {formatReleaseAddress, type ReleaseAddress} from '../../../release/address.ts';
@@ -171,16 +172,25 @@ function detectServerFailure(facts: Facts, client: Cause, dependency: Dependency
 	});
 }
 
-/** A Service takes a moment to route to a new pod, so the first connection errors after `readyAt` prove nothing. */
-const hasFailedSince = (facts: Facts, {resource}: Cause, readyAt: number): boolean =>
+const listLoggedErrors = (facts: Facts, {resource}: Cause): readonly LogEntry[] =>
 	(findWorkload(facts, resource)?.logs ?? [])
 		.flatMap(log => getLogEntries(facts, log))
-		.filter(entry => isError(entry))
-		.some(({time, message, request}) => {
-			const mayBeRouting =
-				request !== null || isUnavailableError(message) || /starting up|loading/iu.test(message);
-			return (time ?? Infinity) > readyAt + (mayBeRouting ? maxRoutingDelayMs : 1000);
-		});
+		.filter(entry => isError(entry));
+
+/** Only a new connection can be refused, so a restart of this client would change nothing. */
+function isReconnecting(facts: Facts, client: Cause, readyAt: number): boolean {
+	return listLoggedErrors(facts, client).some(
+		({time, message}) =>
+			(time ?? 0) > readyAt + maxRoutingDelayMs && /connection refused|ECONNREFUSED/iu.test(message),
+	);
+}
+
+/** A Service takes a moment to route to a new pod, so the first connection errors after `readyAt` prove nothing. */
+const hasFailedSince = (facts: Facts, client: Cause, readyAt: number): boolean =>
+	listLoggedErrors(facts, client).some(({time, message, request}) => {
+		const mayBeRouting = request !== null || isUnavailableError(message) || /starting up|loading/iu.test(message);
+		return (time ?? Infinity) > readyAt + (mayBeRouting ? maxRoutingDelayMs : 1000);
+	});
 
 /** Wording about a connection that was open. A client that connects for each request reports a refusal or a timeout. */
 const lostConnectionPattern =
@@ -232,7 +242,7 @@ function detectLostConnection(
 	}
 
 	const former = findFormerAddress(text, live, pods);
-	if (!lostConnectionPattern.test(text) && former === undefined) {
+	if (former === undefined && (!lostConnectionPattern.test(text) || isReconnecting(facts, client, restarted))) {
 		return null;
 	}
 

@@ -96,13 +96,8 @@ const buildClientPodEvidence = ({runners, now}: Facts, createdAtMs: number | nul
 
 	const {found, searched} = runners.value;
 	if (found.length === 0 && searched.length > 0) {
-		const scope = `${searched.length === 1 ? 'namespace' : `${searched.length} namespaces, including`} ${searched[0]!}`;
-		return [
-			createEvidence(
-				`no Helm client pod found in ${scope}; the client may be running outside the cluster`,
-				'pods',
-			),
-		];
+		const scope = `namespace ${searched[0]!}${searched.length === 1 ? '' : ' or the CI namespaces tried'}`;
+		return [createEvidence(`no Helm client pod found in ${scope}; the client may be running elsewhere`, 'pods')];
 	}
 
 	const items = found.map(runner => {
