@@ -82,10 +82,18 @@ export function describeVersionChanges(
 	lookup: RelatedLookup,
 ): readonly Consequence[] {
 	const resources = {before: changes.map(({before}) => before ?? {}), after: changes.map(({after}) => after ?? {})};
+	const newClaims = new Set(
+		changes.flatMap(({before, after}) =>
+			before === null && after?.['kind'] === 'PersistentVolumeClaim' && textAt(after, 'spec.volumeName') === null
+				? getName(after)
+				: [],
+		),
+	);
 	return findMajorVersionChanges(resources).flatMap(change => {
 		const {before, after} = change;
 		const statuses = listStatuses(before, lookup);
-		if (statuses.length > 0 && statuses.every(status => wasNeverPulled(status))) {
+		const hasNeverRun = statuses.length > 0 && statuses.every(status => wasNeverPulled(status));
+		if (hasNeverRun || after.claims.every(claim => newClaims.has(claim))) {
 			return [];
 		}
 

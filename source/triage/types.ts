@@ -337,6 +337,7 @@ export type Setting = {
 		| 'call'
 		| 'resolver'
 		| 'service-link'
+		| 'variable'
 		| 'replacement'
 		| 'certificate'
 		| 'controller'

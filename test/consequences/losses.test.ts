@@ -102,6 +102,13 @@ describe('outages', () => {
 			},
 		});
 
+	it('ignores the major version on a claim that is only now created', () => {
+		const claim = {before: null, after: define('v1', 'PersistentVolumeClaim', 'data')};
+		expect(
+			predictConsequences([{before: database('postgres:16'), after: database('postgres:15')}, claim], () => []),
+		).toEqual([]);
+	});
+
 	it.each([
 		['postgres:16', 'postgres:15', ['downgrade']],
 		['localhost:5000/mongo:7.0.2-jammy', 'mirror.test/mongo:6.0.9@sha256:ab', ['downgrade']],

@@ -33,9 +33,9 @@ export function blameEdits(facts: Facts, cause: Cause, suspects: readonly Scoped
 			}),
 		);
 	const all = rankChanges(fields, {...error, text: `${error.text}\n${cause.reason ?? ''}`});
-	const isRoutine = all.every(({score}) => score <= 0);
+	const hasNoClue = all.every(({score}) => score <= 0);
 	const ranked = all.filter(({score, origin}) =>
-		isRoutine ? findLead(facts, cause, origin.entry.time) !== null : score > 0,
+		hasNoClue ? findLead(facts, cause, origin.entry.time) !== null : score > 0,
 	);
 	const [best] = ranked;
 	if (best === undefined) {
@@ -52,6 +52,7 @@ export function blameEdits(facts: Facts, cause: Cause, suspects: readonly Scoped
 		const {entry} = field.origin;
 		return describeEditedField(entry, weight > 0 ? field : {...field, ...describeByTime(entry)});
 	});
+	const isRoutine = hasNoClue && weight <= 0;
 	const edits = [...new Set(ranked.map(({origin}) => origin.edit))];
 	return {
 		blame: {...noBlame, changes, edits, isByElimination: weight <= 0, isRoutine},

@@ -1,6 +1,7 @@
 /** Searches the timeline for the changes that fit a failure. */
 import {formatFieldPath} from '../../shared/field-path.ts';
 import {parseTimestamp} from '../../shared/time.ts';
+import {listSettings} from '../evidence/settings/settings.ts';
 import {isSameResource, listLiveResources} from '../facts/workloads.ts';
 import {formatResource} from '../causes/cause.ts';
 import type {Cause, Suspect, Blame, ChangeSearch} from '../causes/types.ts';
@@ -122,7 +123,7 @@ function searchRevisions(facts: Facts, cause: Cause): Candidate | null {
 	const unfinished = findUnfinishedMigration(facts, baseline);
 	const isUnsafeDowngrade = migration !== null && changes.some(({path}) => path.endsWith('.image'));
 	// Of several candidates, or of routine changes, most are harmless, and none is offered for restoring.
-	const isRoutine = ranked[0]!.score === 0;
+	const isRoutine = ranked[0]!.score === 0 && ranked[0]!.confidence === 'cannot-tell';
 	const isSingledOut =
 		!isRoutine &&
 		(changes.every(({confidence}) => confidence !== 'cannot-tell') || described.changedValueCount === 1);
@@ -157,6 +158,17 @@ function blameRejection(facts: Facts, suspect: Suspect): Blame {
 	return {...noBlame, changes: [...listMergedEdits(facts, suspect), ...changes], values, baselines: [baseline]};
 }
 
+/** A Service without pods, or one whose variable the error quotes, rules out a guess at the workload's own fields. */
+const isExplainedByService = (facts: Facts, cause: Cause, {changes}: Blame): boolean =>
+	changes.every(({resource}) => isSameResource(resource, cause.resource)) &&
+	listSettings(facts).some(
+		({topic, resource, isMismatch, isDecisive = false}) =>
+			['call', 'service-link'].includes(topic) &&
+			isDecisive &&
+			!isMismatch &&
+			isSameResource(resource, cause.resource),
+	);
+
 function findLatestChanges(facts: Facts, cause: Cause): Blame {
 	if (cause.blame !== undefined) {
 		return cause.blame;
@@ -173,11 +185,13 @@ function findLatestChanges(facts: Facts, cause: Cause): Blame {
 		searchRevisions(facts, cause),
 		...listServerCandidates(facts, cause),
 	];
-	return chooseCandidate(
+	const blame = chooseCandidate(
 		facts,
 		cause,
 		candidates.filter(candidate => candidate !== null),
 	);
+	const isOwnGuess = blame.isByElimination === true && blame.server === undefined;
+	return isOwnGuess && isExplainedByService(facts, cause, blame) ? {...blame, values: [], isRoutine: true} : blame;
 }
 
 // Several stages ask about the same cause, which belongs to one set of facts.

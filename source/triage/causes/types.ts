@@ -112,7 +112,7 @@ export type Blame = {
 	readonly causedByRollback: boolean;
 	/** Nothing in the error points at the changes. */
 	readonly isByElimination?: boolean;
-	/** The changes rarely break anything. Their rollback is offered as a guess, but they are not blamed. */
+	/** The changes are unlikely to be the cause. Their rollback is offered as a guess, but they are not blamed. */
 	readonly isRoutine?: boolean;
 	/** Set if the changes are to something that the failing workload calls, other than by a revision of its release. */
 	readonly server?: {
@@ -192,6 +192,8 @@ export type PodFailure = {
 	readonly fix?: SettingFix | undefined;
 	/** Fields of the failing container, or of any container if none is to blame, that can cause the failure. */
 	readonly containerFields?: readonly string[];
+	/** The containers that the error names, if no pod exists. */
+	readonly containers?: readonly string[] | undefined;
 	readonly podFields?: readonly string[];
 	/** The resource that the pod needs but does not get. */
 	readonly dependency?: {readonly kind: string; readonly name: string};

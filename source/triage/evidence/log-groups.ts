@@ -16,6 +16,7 @@ import type {Facts, Workload, LogGroup} from '../types.ts';
 import {listCalls} from './calls.ts';
 import {getFailurePaths} from './failing.ts';
 import {endedBeforeLatestRevision, getLogEntries, getStartTime} from './log-entries.ts';
+import {perFacts} from './per-facts.ts';
 import {findSymptomOf} from './symptoms.ts';
 import {getTimeline} from './timeline.ts';
 
@@ -200,7 +201,7 @@ function groupContainer(facts: Facts, workload: Workload, logs: readonly Contain
 type ScoredGroup = LogGroup & {readonly score: number};
 
 /** The most telling come first. */
-export const listLogGroups = (facts: Facts): readonly LogGroup[] =>
+export const listLogGroups = perFacts((facts): readonly LogGroup[] =>
 	getWorkloads(facts)
 		.flatMap(workload =>
 			[...Map.groupBy(workload.logs ?? [], ({source}) => source.container).values()].flatMap(logs =>
@@ -208,4 +209,14 @@ export const listLogGroups = (facts: Facts): readonly LogGroup[] =>
 			),
 		)
 		.toSorted((a, b) => chainComparisons(b.score - a.score, (b.lastTime ?? 0) - (a.lastTime ?? 0)))
-		.map(({score: _score, ...group}) => group);
+		.map(({score: _score, ...group}) => group),
+);
+
+/** Counts the errors, warnings and failed requests that still recur, whether or not they raise an alarm. */
+export const countRecurringProblems = (facts: Facts): number =>
+	listLogGroups(facts)
+		.filter(
+			({isProminent, level, status}) => isProminent && level !== 'info' && ['new', 'current'].includes(status),
+		)
+		.filter(({count}) => count >= minRecurringCount)
+		.reduce((sum, {count}) => sum + count, 0);

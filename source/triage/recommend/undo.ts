@@ -167,7 +167,12 @@ function offerRollback(
 	const obstacle = findRollbackObstacle(facts, latest, target) ?? doubt;
 	const hookWarning = survivesRollback === null ? warnAboutHooks(facts, ['pre-upgrade', 'post-upgrade']) : null;
 	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
-	const warning = obstacle ?? caution ?? hookWarning;
+	const lostClaim = changes.find(
+		({resource, parts}) => resource.kind === 'PersistentVolumeClaim' && parts?.verb === 'removed',
+	);
+	const claimWarning =
+		lostClaim && `If ${formatResource(lostClaim.resource)} is gone, Helm creates it without its data.`;
+	const warning = obstacle ?? caution ?? claimWarning ?? hookWarning;
 	const isSafe = obstacle === null && survivesRollback === null && !losesData;
 	const isGuess =
 		!causedByRollback && (isByElimination || changes.every(({confidence}) => confidence === 'cannot-tell'));

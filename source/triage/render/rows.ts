@@ -255,13 +255,17 @@ function listEventRows(scope: Scope, event: TimelineEvent): readonly Row[] {
 	const isBlamedEdit = source === 'edit' && priority === 1;
 	const getDelay = (isBlamed: boolean, index: number): number =>
 		isBlamedEdit ? 1 + index * 0.4 : (isBlamed ? 1 : 2) + index * 0.75;
+	const candidateCount = changes.filter(({isBlamed}) => isBlamed).length;
+	const candidateLabel = candidateCount === 1 ? 'a candidate' : `one of ${candidateCount} candidates`;
 	const isOneResource = changes.every(({resource}) => isSameResource(resource, changes[0]!.resource));
 	const rows = changes.map(({resource, parts, description, isBlamed, confidence, reason}, index): Row => {
 		const prefix = `${formatResource(resource)} `;
 		const isRepeated = index > 0 && isOneResource && parts?.subject.startsWith(prefix) === true;
 		const isCandidate = confidence === 'cannot-tell';
 		const note = scope.isFull && confidence !== 'certain' && reason;
-		const aside = [isBlamed && isCandidate && (index === 0 || scope.isFull) && 'a candidate', note].filter(Boolean);
+		const aside = [isBlamed && isCandidate && (index === 0 || scope.isFull) && candidateLabel, note].filter(
+			Boolean,
+		);
 		return {
 			...common,
 			priority: priority + (index === 0 ? 0 : getDelay(isBlamed, index)),

@@ -119,7 +119,7 @@ describe('triage --log', () => {
 			'Error: UPGRADE FAILED: pre-upgrade hooks failed: job migrate failed: BackoffLimitExceeded\n',
 		);
 		const {value} = await json('upgrade-under-way-helm4', log);
-		expect(JSON.stringify(value.findings)).toEqual(wording('stale-upgrade-lock', 'client dead'));
+		expect(JSON.stringify(value.findings)).toEqual(wording('stale-upgrade-lock'));
 	});
 
 	it('counts a terminating resource once after an uninstall', async () => {

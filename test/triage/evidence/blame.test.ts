@@ -145,3 +145,28 @@ describe('a failed controller', () => {
 		expect(findings.flatMap(({cause}) => cause?.code ?? [])).toEqual(['crash-loop']);
 	});
 });
+
+it('does not blame the only change if the variable of a Service explains the crash', async () => {
+	const others = [apiService({clusterIP: '10.96.0.9'}), ...serve(workload({name: 'api'}))];
+	const {findings} = await observe({
+		before: [workload(), ...others.slice(0, 2)],
+		live: [...crash(workload({tag: '2'})), ...others],
+		logs: {'web-0': repeat('FATAL cannot parse tcp://10.96.0.9:80', 9981, 9981)},
+	});
+	expect(findings[0]).toMatchObject({setting: 'service-link', changes: []});
+});
+
+it.each([
+	['main', 1],
+	['setup', 0],
+])('blames the resources of a container only if a quota names it: %s', async (name, count) => {
+	const withLimits = (limits: object) => workload({container: {resources: {limits}}});
+	const message = `pods "web-1" is forbidden: failed quota: team: must specify limits.cpu for: ${name}`;
+	const conditions = [{type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message}];
+	const {findings} = await observe({
+		before: [withLimits({cpu: '1', memory: '1Gi'})],
+		live: [{...withLimits({memory: '1Gi'}), status: {observedGeneration: 1, conditions}}],
+	});
+	expect(findings[0]?.cause?.code).toBe('quota-exceeded');
+	expect(findings[0]?.changes).toHaveLength(count);
+});

@@ -143,3 +143,31 @@ it('gives the lifecycle hooks and the age of the claim of a pod that was replace
 		{summary: wording('PersistentVolumeClaim/data', '2h')},
 	]);
 });
+
+it.each([
+	[[], 1],
+	[[{name: 'data', mountPath: '/tmp'}], 0],
+])('names a read-only root after an error about /tmp, with the mounts %j', async (volumeMounts, count) => {
+	const live = crash(mountingData({}, {volumeMounts, securityContext: {readOnlyRootFilesystem: true}}));
+	expect(await listSettings({live, logs: logged('no usable directory in /tmp')}, 'user')).toHaveLength(count);
+});
+
+it('names a variable that refers to a later one', async () => {
+	const env = [
+		{name: 'FILE', value: '/db/$(POD).db'},
+		{name: 'POD', value: 'a'},
+	];
+	const list = async (variables: object[]) =>
+		listSettings({live: crash(workload({container: {env: variables}}))}, 'variable');
+	expect(await list(env)).toMatchObject([{summary: wording('$(POD)', 'FILE')}]);
+	expect(await list(env.toReversed())).toEqual([]);
+});
+
+it('counts recurring warnings instead of saying that the log has no errors', async () => {
+	const lines = repeat('WARN unable to verify token: token is unauthorized', 9900);
+	const {checked} = await observe({
+		live: serve(workload()),
+		logs: {'web-0': [...repeat('INFO done', 9700, 9895), ...lines]},
+	});
+	expect(checked).toContainEqual(wording(`${lines.length} `, 'warnings'));
+});

@@ -2,6 +2,7 @@
 import type {PodProblem} from '../../../health/types.ts';
 import {getContainers, listAt, mapAt, textAt} from '../../../kubernetes/fields.ts';
 import {getStringList} from '../../../kubernetes/object-fields.ts';
+import {joinWithAnd} from '../../../shared/format.ts';
 import type {ApiObject} from '../../../shared/json.ts';
 import {formatLabels} from '../../causes/cause.ts';
 import type {PodFailure} from '../../causes/types.ts';
@@ -73,12 +74,16 @@ export function classifyCreationFailure(text: string): PodFailure {
 	const [, outcome, quota] = /(exceeded|failed) quota: ([\w.-]+)/u.exec(text) ?? [];
 	if (quota !== undefined) {
 		const limits = capture(/limited: (\S+)/u, text);
+		// Example: `must specify limits.memory for: init,web; requests.cpu for: web`.
+		const containers = [...new Set(text.matchAll(/ for: ([\w,-]+)/gu).flatMap(([, names]) => names!.split(',')))];
+		const subject = containers.length === 0 ? '' : ` for ${joinWithAnd(containers)}`;
 		return {
 			...(outcome === 'exceeded'
 				? reject('quota-exceeded', `ResourceQuota/${quota} is exceeded${limits === null ? '' : ` (${limits})`}`)
-				: reject('quota-exceeded', `ResourceQuota/${quota} requires resource requests or limits`)),
+				: reject('quota-exceeded', `ResourceQuota/${quota} requires resource requests or limits${subject}`)),
+			containers,
 			containerFields: ['resources'],
-			podFields: ['replicas'],
+			podFields: outcome === 'exceeded' ? ['replicas'] : [],
 			dependency: {kind: 'ResourceQuota', name: quota},
 		};
 	}

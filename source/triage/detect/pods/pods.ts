@@ -12,6 +12,7 @@ import {
 	getResourceStatus,
 } from '../../../kubernetes/object-fields.ts';
 import {getLastRevision} from '../../../release/history/revisions.ts';
+import {compact} from '../../../shared/compact.ts';
 import {chainComparisons, formatCount} from '../../../shared/format.ts';
 import {formatShortDuration, parseTimestamp} from '../../../shared/time.ts';
 import {buildKubectlCommand, buildWaitOption} from '../../options/options.ts';
@@ -86,7 +87,8 @@ function hasHelmStopped({history, lock}: Facts, {created}: EvaluatedPod): boolea
 
 function listSuspects(workload: Workload, {failure, pod}: Observation): readonly Suspect[] {
 	const {containerFields = [], podFields = [], dependency} = failure;
-	const name = pod?.container?.replaceAll(/[^\w-]/gu, '.') ?? String.raw`[^\]]+`;
+	const names = (failure.containers ?? compact([pod?.container])).map(item => item.replaceAll(/[^\w-]/gu, '.'));
+	const name = names.length === 0 ? String.raw`[^\]]+` : `(?:${names.join('|')})`;
 	const fields = [
 		...containerFields.map(field => String.raw`[cC]ontainers(?:$|\[name=${name}\](?:$|\.${field}))`),
 		...podFields.map(field => String.raw`(?:^|\.)spec\.${field}`),

@@ -123,12 +123,17 @@ function describeWorkloadCalls(facts: Facts, workload: Workload): readonly Setti
 			return [];
 		}
 
+		const stopped =
+			call.pods?.length === 0
+				? call.workloads.find(({live}) => textAt(live, 'spec.replicas') === '0')
+				: undefined;
+		const scale = stopped === undefined ? '' : `: ${formatResource(stopped)} has 0 replicas`;
 		// An address in the configuration need not be in use.
 		const verb = named.includes(call) ? 'calls' : 'is set to call';
 		return {
 			topic: 'call',
 			resource: toReference(workload),
-			summary: `${workload.name} ${verb} ${formatResource(referTo(call.service))}, which ${mismatch ?? describeEndpoints(call)}`,
+			summary: `${workload.name} ${verb} ${formatResource(referTo(call.service))}, which ${mismatch ?? describeEndpoints(call)}${scale}`,
 			isMismatch: mismatch !== null,
 			isDecisive: failed.includes(call) && (mismatch !== null || call.pods?.length === 0),
 		};

@@ -148,6 +148,43 @@ export function describeUser(_facts: Facts, symptom: Symptom): readonly Setting[
 	];
 }
 
+/** Runtimes rarely say why they cannot create a temporary file. */
+export function describeReadOnlyRoot(_facts: Facts, symptom: Symptom): readonly Setting[] {
+	const {workload, messages} = symptom;
+	const spec = findContainer(symptom)?.spec;
+	const isReadOnly =
+		textAt(spec, 'securityContext.readOnlyRootFilesystem') === 'true' &&
+		!listAt(spec, 'volumeMounts').some(mount => mentionsPath(textAt(mount, 'mountPath') ?? '', '/tmp'));
+	if (
+		!isReadOnly ||
+		!messages.some(text => mentionsPath(text, '/tmp')) ||
+		messages.some(text => fileAccessPattern.test(text))
+	) {
+		return [];
+	}
+
+	const summary = 'It has readOnlyRootFilesystem and no volume at /tmp';
+	return [{topic: 'user', resource: toReference(workload), summary, isMismatch: false, isDecisive: true}];
+}
+
+/** The kubelet expands `$(NAME)` only from earlier variables and `envFrom`, and otherwise leaves the text as it is. */
+export function describeUnexpandedVariables(_facts: Facts, symptom: Symptom): readonly Setting[] {
+	const spec = findContainer(symptom)?.spec;
+	const variables = listAt(spec, 'envFrom').length === 0 ? listAt(spec, 'env') : [];
+	const names = variables.map(variable => textAt(variable, 'name'));
+	return variables.flatMap((variable, index) =>
+		Array.from((textAt(variable, 'value') ?? '').matchAll(/(?<!\$)\$\((\w+)\)/gu), ([, name]) => name!)
+			.filter(name => names.indexOf(name) > index)
+			.map((name): Setting => ({
+				topic: 'variable',
+				resource: toReference(symptom.workload),
+				summary: `$(${name}) in ${names[index]} is not expanded, because ${name} is defined after it`,
+				isMismatch: true,
+				isDecisive: symptom.messages.some(text => text.includes(`$(${name})`)),
+			})),
+	);
+}
+
 /** What a pod that was replaced without a change does differently from its predecessor, or inherits from it. */
 export function describeReplacement(facts: Facts, symptom: Symptom): readonly Setting[] {
 	const {workload} = symptom;

@@ -8,7 +8,14 @@ import {listOutsideActors} from '../outside.ts';
 import {perFacts} from '../per-facts.ts';
 import {listSymptoms} from '../symptoms.ts';
 import {describeCalls, describeResolver, describeServiceLinks} from './connections.ts';
-import {describeProbe, describeReplacement, describeUser, describeEarlierProbeFailures} from './containers.ts';
+import {
+	describeEarlierProbeFailures,
+	describeProbe,
+	describeReadOnlyRoot,
+	describeReplacement,
+	describeUnexpandedVariables,
+	describeUser,
+} from './containers.ts';
 import {describeControllers} from './controllers.ts';
 import {describePodDifferences} from './pod-differences.ts';
 import {describeMissingReferences, describePermissions, describeRecreatedAccount} from './references.ts';
@@ -19,6 +26,8 @@ const symptomRules = [
 	describeProbe,
 	describeEarlierProbeFailures,
 	describeUser,
+	describeReadOnlyRoot,
+	describeUnexpandedVariables,
 	describePermissions,
 	describeRecreatedAccount,
 	describeResolver,
