@@ -30,11 +30,16 @@ const stopOrQuit = (state: RootState): RootUpdate => {
 			: toUpdate(state);
 	}
 
-	return state.running.length === 0
+	return state.running.length === 0 || state.hasCanceled
 		? toUpdate(state, [{kind: 'quit'}])
-		: toUpdate(showFlash({...state, running: []}, 'said', 'Loading canceled. Press ctrl-c again to quit.'), [
-				{kind: 'stop', owner: null},
-			]);
+		: toUpdate(
+				showFlash(
+					{...state, running: [], hasCanceled: true},
+					'said',
+					'Loading canceled. Press ctrl-c again to quit.',
+				),
+				[{kind: 'stop', owner: null}],
+			);
 };
 
 /** Returns null if the command is specific to a screen. */
@@ -157,9 +162,9 @@ export const sendToModal = (state: RootState, event: ModalEvent): RootUpdate => 
 };
 
 export const handleKeystroke = (previousState: RootState, key: Keystroke): RootUpdate => {
-	const state = {...previousState, flash: null};
+	const binding = findBinding(getActiveBindings(previousState), key.name);
+	const state = {...previousState, flash: null, hasCanceled: previousState.hasCanceled && binding?.verb === 'stop'};
 	const modal = getTopModal(state);
-	const binding = findBinding(getActiveBindings(state), key.name);
 	if (binding === null) {
 		return modal === null
 			? toUpdate(showFlash(state, 'said', explainUnboundKey(key.name)))

@@ -34,6 +34,8 @@ export type RootState = {
 	readonly now: number;
 	readonly helm: HelmState;
 	readonly flash: FlashMessage | null;
+	/** The previous key canceled loading, so the same key now quits, even if another read has started. */
+	readonly hasCanceled: boolean;
 	readonly running: readonly RunningEffect[];
 	/** When an effect of the top screen last finished. */
 	readonly settledAt: number;
@@ -52,6 +54,7 @@ export const createRootState = (environment: UiSettings, size: TerminalSize, now
 	now,
 	helm: {found: null, problem: null},
 	flash: null,
+	hasCanceled: false,
 	running: [],
 	settledAt: now,
 	nextContext: null,

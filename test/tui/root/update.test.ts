@@ -247,6 +247,14 @@ describe('ctrl-c', () => {
 		expect(press(first.state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
 
+	it('quits on the second press even if another read has started, but not after another key', () => {
+		const started = {use: 'list-releases', report: {kind: 'started'}} as const;
+		const canceled = press(sendEvent(createLoadedState(), started).state, 'stop').state;
+		const reading = sendEvent(canceled, started).state;
+		expect(press(reading, 'stop').commands).toEqual([{kind: 'quit'}]);
+		expect(press(press(reading, 'down').state, 'stop').commands).toMatchObject([{kind: 'stop'}]);
+	});
+
 	it('quits while a modal is open', () => {
 		expect(press(press(createLoadedState(), 'filter').state, 'stop').commands).toEqual([{kind: 'quit'}]);
 	});
