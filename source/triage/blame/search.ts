@@ -160,7 +160,7 @@ function blameRejection(facts: Facts, suspect: Suspect): Blame {
 
 /** A Service without pods, or one whose variable the error quotes, rules out a guess at the workload's own fields. */
 const isExplainedByService = (facts: Facts, cause: Cause, {changes}: Blame): boolean =>
-	changes.every(({resource}) => isSameResource(resource, cause.resource)) &&
+	changes.every(({resource, path}) => path !== '' && isSameResource(resource, cause.resource)) &&
 	listSettings(facts).some(
 		({topic, resource, isMismatch, isDecisive = false}) =>
 			['call', 'service-link'].includes(topic) &&
