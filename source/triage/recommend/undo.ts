@@ -154,9 +154,16 @@ function offerFixForward(
 		: {...option, effect: `${option.effect} Alternative: ${replaced.title}.`};
 }
 
+function warnAboutRemovedClaim(changes: Blame['changes']): string | null {
+	const removal = changes.find(
+		({resource, parts}) => resource.kind === 'PersistentVolumeClaim' && parts?.verb === 'removed',
+	);
+	return removal ? `If ${formatResource(removal.resource)} is gone, Helm creates it without its data.` : null;
+}
+
 function offerRollback(
 	facts: Facts,
-	{changes, survivesRollback, caution, causedByRollback, isByElimination = false}: Blame,
+	{changes, survivesRollback, caution, causedByRollback, isByElimination}: Blame,
 	{latest, target, workload, doubt, losesData}: Reversal,
 ): {readonly option: Option; readonly isSafe: boolean} | null {
 	const to = target.revision.revision;
@@ -167,15 +174,11 @@ function offerRollback(
 	const obstacle = findRollbackObstacle(facts, latest, target) ?? doubt;
 	const hookWarning = survivesRollback === null ? warnAboutHooks(facts, ['pre-upgrade', 'post-upgrade']) : null;
 	const later = latest.revision.revision === to + 1 ? '' : `, and everything else since revision ${to}`;
-	const lostClaim = changes.find(
-		({resource, parts}) => resource.kind === 'PersistentVolumeClaim' && parts?.verb === 'removed',
-	);
-	const claimWarning =
-		lostClaim && `If ${formatResource(lostClaim.resource)} is gone, Helm creates it without its data.`;
-	const warning = obstacle ?? caution ?? claimWarning ?? hookWarning;
+	const warning = obstacle ?? caution ?? warnAboutRemovedClaim(changes) ?? hookWarning;
 	const isSafe = obstacle === null && survivesRollback === null && !losesData;
 	const isGuess =
-		!causedByRollback && (isByElimination || changes.every(({confidence}) => confidence === 'cannot-tell'));
+		!causedByRollback &&
+		(isByElimination === true || changes.every(({confidence}) => confidence === 'cannot-tell'));
 	const isPlain = warning === null && later === '' && !causedByRollback && !isGuess;
 	const effect = causedByRollback
 		? `Undoes the rollback, which does not fit the data that revision ${to} left. ` +
