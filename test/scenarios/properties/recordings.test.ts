@@ -6,7 +6,8 @@ import {expectRunnableRecommendations} from './recommendations.ts';
 import {diagnoseRecording, recordings, type DiagnosedRecording} from './recordings.ts';
 import {expectConsistentVerdicts} from './verdicts.ts';
 
-describe.each(recordings)('%s', {timeout: 180_000}, folder => {
+// The demo's verdicts take half a minute alone, and over five times as long beside the installation tests.
+describe.each(recordings)('%s', {timeout: 900_000}, folder => {
 	let recording: DiagnosedRecording;
 
 	beforeAll(async () => {
