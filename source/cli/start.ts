@@ -20,6 +20,8 @@ const backends: SessionFactories = {
 	},
 };
 
+let restoresHeapGrowth = false;
+
 /**
  * Parsing a large release makes V8 grow its young generation, which adds 50 MiB and saves triage no time. The flag is
  * set late because it invalidates cached code for the modules that load after it.
@@ -28,9 +30,13 @@ const createSessionWithSmallHeap: typeof createSession = async options => {
 	const [session, {setFlagsFromString}] = await Promise.all([createSession(options), import('node:v8')]);
 	setFlagsFromString('--semi-space-growth-factor=1');
 	// Code that is cached at exit would be rejected by the next run, which starts with the default.
-	process.prependOnceListener('exit', () => {
-		setFlagsFromString('--semi-space-growth-factor=2');
-	});
+	if (!restoresHeapGrowth) {
+		restoresHeapGrowth = true;
+		process.prependOnceListener('exit', () => {
+			setFlagsFromString('--semi-space-growth-factor=2');
+		});
+	}
+
 	return session;
 };
 

@@ -18,8 +18,6 @@ const capture = text => {
 	return true;
 };
 
-// Each run adds listeners.
-process.setMaxListeners(0);
 for (const stream of [process.stdout, process.stderr]) {
 	stream.setMaxListeners(0);
 	stream.write = capture;
